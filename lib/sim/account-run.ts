@@ -2,7 +2,7 @@ import { FakeClock } from './clock';
 import { type Lease, LeaseLockService } from './lease';
 import { type AccountEvent, narrate } from './narrate';
 import { type AccountStorage, ProtectedAccount } from './storage';
-import type { AccountOptions, Step, Trace, TraceEvent, TraceRow } from './trace';
+import type { AccountOptions, LockOrStorage, Step, Trace, TraceEvent, TraceRow } from './trace';
 
 export interface AccountClient {
   name: string;
@@ -53,7 +53,7 @@ export class AccountRun {
   /** Give it a list to fill with rows if you want a trace. Without one, it runs ten times as fast. */
   constructor(
     readonly options: AccountOptions,
-    private readonly rows?: TraceRow[],
+    private readonly rows?: TraceRow<LockOrStorage>[],
   ) {
     const { storage, steps = ['acquire', 'read', 'write'], convention = 'start-over' } = options;
     if (convention !== 'start-over' && convention !== 'continue') {
@@ -69,7 +69,7 @@ export class AccountRun {
     return this.storage.balance !== START_BALANCE + this.added;
   }
 
-  trace(): Trace {
+  trace(): Trace<LockOrStorage> {
     const { rows = [], storage, lostUpdate, refusals, word, options } = this;
     return { rows, finalBalance: storage.balance, lostUpdate, refusals, word, options };
   }
@@ -238,7 +238,7 @@ export class AccountRun {
     return this.lock.current()?.holder ?? (busy.length === 1 ? busy[0].name : 'All');
   }
 
-  private row(event: AccountEvent): TraceRow {
+  private row(event: AccountEvent): TraceRow<LockOrStorage> {
     const expiresAtMs = this.clients[event.who]?.lease?.expiresAtMs ?? Infinity;
     const late = event.to === 'storage' && expiresAtMs <= event.atMs;
     return { ...event, ...narrate(event), late, storage: this.stored() };
@@ -271,7 +271,7 @@ function newClient(name: string): AccountClient {
 function request(
   { name, lease }: AccountClient,
   step: AccountEvent['step'],
-  to = 'storage',
+  to: LockOrStorage = 'storage',
 ): Omit<AccountEvent, 'atMs'> {
   return { who: name, step, to, token: lease?.token };
 }

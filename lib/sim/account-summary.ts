@@ -2,7 +2,7 @@ import { accountMergeKey, futureKey } from './account-merge-key';
 import { AccountRun } from './account-run';
 import { type Fold, foldOrderings, lengthOf } from './orderings';
 import type { Fencing } from './storage';
-import type { Convention, TraceRow } from './trace';
+import type { Convention, LockOrStorage, TraceRow } from './trace';
 import { type Letters, ModelError } from './world';
 
 export interface AccountSetting {
@@ -74,14 +74,22 @@ export function summarizeAccount(
 }
 
 /** Plays some letters, and lets every client of the setting finish, also those that had none of them. */
-export function playToEnd(setting: AccountSetting, prefix: string, rows?: TraceRow[]): AccountRun {
+export function playToEnd(
+  setting: AccountSetting,
+  prefix: string,
+  rows?: TraceRow<LockOrStorage>[],
+): AccountRun {
   const run = play(setting, prefix, rows);
   for (const name in setting.letters) if (name !== 'P') run.client(name);
   run.finish();
   return run;
 }
 
-function play(setting: AccountSetting, prefix: string, rows?: TraceRow[]): AccountRun {
+function play(
+  setting: AccountSetting,
+  prefix: string,
+  rows?: TraceRow<LockOrStorage>[],
+): AccountRun {
   const run = new AccountRun(setting, rows);
   for (const letter of prefix) run.step(letter);
   return run;

@@ -1,5 +1,5 @@
 import { AccountRun } from './account-run';
-import type { AccountOptions, Step, Trace } from './trace';
+import type { AccountOptions, LockOrStorage, Step, Trace } from './trace';
 import type { Letters, World, WorldProperties } from './world';
 
 /**
@@ -33,7 +33,7 @@ export class AccountStory {
   }
 
   /** Ends the story, and tells it. Every client that hasn't done its job starts over first. */
-  trace(): Trace {
+  trace(): Trace<LockOrStorage> {
     this.run.finish();
     return this.run.trace();
   }
@@ -46,7 +46,7 @@ export class AccountStory {
  * @example
  * runOrdering('AAPBBBA', { storage: 'NONE' }).finalBalance; // 150, and not 160
  */
-export function runOrdering(word: string, options: AccountOptions): Trace {
+export function runOrdering(word: string, options: AccountOptions): Trace<LockOrStorage> {
   const run = new AccountRun(options, []);
   for (const letter of word) run.step(letter);
   run.finish();
@@ -56,7 +56,10 @@ export function runOrdering(word: string, options: AccountOptions): Trace {
 /** Every ordering of two clients and two pauses, or of the letters you give it. */
 export function accountWorld(
   options: AccountOptions & { letters?: Letters },
-): World<AccountRun> & { always: WorldProperties<AccountRun>; trace(word: string): Trace } {
+): World<AccountRun> & {
+  always: WorldProperties<AccountRun>;
+  trace(word: string): Trace<LockOrStorage>;
+} {
   const steps = options.steps?.length ?? 3;
   return {
     letters: options.letters ?? { A: steps, B: steps, P: 2 },

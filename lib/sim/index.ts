@@ -18,6 +18,14 @@ export type {
   Store,
   StoreCheck,
 } from './storage';
-export type { AccountOptions, Convention, Step, Trace, TraceEvent, TraceRow } from './trace';
+export type {
+  AccountOptions,
+  Convention,
+  LockOrStorage,
+  Step,
+  Trace,
+  TraceEvent,
+  TraceRow,
+} from './trace';
 export { ModelError } from './world';
 export type { Letters, World, WorldProperties, WorldPropertyKind } from './world';

@@ -1,7 +1,7 @@
-import type { TraceEvent, TraceRow } from './trace';
+import type { LockOrStorage, TraceEvent, TraceRow } from './trace';
 
 /** An event of the simulator, which always names its step. */
-export type AccountEvent = TraceEvent & Required<Pick<TraceEvent, 'step'>>;
+export type AccountEvent = TraceEvent<LockOrStorage> & Required<Pick<TraceEvent, 'step'>>;
 
 type Sentence = Pick<TraceRow, 'says' | 'aside'>;
 

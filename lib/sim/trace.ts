@@ -16,14 +16,17 @@ export interface AccountOptions {
   convention?: Convention;
 }
 
+/** What the clients of an account, or the pods of an importer, send their requests to. */
+export type LockOrStorage = 'lock' | 'storage';
+
 /** One thing that happened, as data. */
-export interface TraceEvent {
+export interface TraceEvent<Resource extends string = string> {
   atMs: number;
   /** A client's name, or `All`. */
   who: string;
   step?: Step | 'release' | 'pause' | 'wait' | 'restart';
   /** Whom the client asked: `lock`, `storage`, or any other resource. */
-  to?: string;
+  to?: Resource;
   /** The fencing token that the client sent, or was granted. */
   token?: number;
   /** The balance that it read, or tried to write. */
@@ -56,15 +59,15 @@ export interface TraceEvent {
 }
 
 /** An event with its sentence, which begins with who did it. The wording is for people, and may change. */
-export interface TraceRow extends TraceEvent {
+export interface TraceRow<Resource extends string = string> extends TraceEvent<Resource> {
   says: string;
   /** What's worth adding, quietly. */
   aside?: string;
 }
 
 /** What happened, and how it ended. */
-export interface Trace {
-  rows: readonly TraceRow[];
+export interface Trace<Resource extends string = string> {
+  rows: readonly TraceRow<Resource>[];
   finalBalance: number;
   /** An accepted update is missing from the balance. */
   lostUpdate: boolean;

@@ -32,6 +32,23 @@ test('a cell can import every released name and type', async (t) => {
   assert.deepEqual(await types.check(cell, []), []);
 });
 
+test("a released function's rows go to the lock or the storage, also by their type", async (t) => {
+  const types = new Types(resolve('notebooks'));
+  t.after(() => types.close());
+  const cell = `
+    import { AccountStory, accountWorld, runFreeze, runOrdering } from '../lib';
+    const options = { storage: 'NONE' } as const;
+    declare const frozen: Awaited<ReturnType<typeof runFreeze>>;
+    const runs: { rows: readonly { to?: 'lock' | 'storage' }[] }[] = [
+      runOrdering('AB', options),
+      new AccountStory(options).trace(),
+      accountWorld(options).trace('AB'),
+      accountWorld(options).start().trace(),
+      frozen,
+    ];`;
+  assert.deepEqual(await types.check(cell, []), []);
+});
+
 test('page.ts has its released functions, and classes have their methods', () => {
   for (const name of Object.keys(released)) {
     const current = require('../page')[name];

@@ -1,5 +1,5 @@
 import isEqual from 'lodash/isEqual';
-import type { TraceRow } from '../../sim/trace';
+import type { LockOrStorage, TraceRow } from '../../sim/trace';
 import type { Database } from '../servers/database';
 import type { FreezePoint, Outcome } from './import-file';
 import { type ImporterTest, openImporterTest } from './importer-test';
@@ -9,7 +9,7 @@ import { readPriceFile } from './price-file';
 
 /** What happened when a pod was frozen, for `timeline`. */
 export interface FreezeRun {
-  rows: TraceRow[];
+  rows: TraceRow<LockOrStorage>[];
   /** The file that the store has in the end. */
   file: string;
   /** The store has that file's prices, all of them and no others. */
@@ -53,11 +53,11 @@ async function freeze(test: ImporterTest, freezeAt: FreezePoint): Promise<Freeze
   const [{ file, prices }] = await test.query('SELECT file, prices FROM store_catalogue');
   const hasOldFile = file === 'monday.csv';
   const storage = storageAfter(early.at(-1));
-  const rows: TraceRow[] = [
+  const rows: TraceRow<LockOrStorage>[] = [
     ...early.map((event) => rowOf('A', 0, event)),
     { atMs: 0, who: 'A', says: 'is frozen', pauses: true, storage },
     ...b.events().map((event) => rowOf('B', LEASE_MS, event)),
-    ...late.map((event): TraceRow => {
+    ...late.map((event): TraceRow<LockOrStorage> => {
       const row = { ...rowOf('A', LEASE_MS, event), late: true };
       const overwrites = event.did === 'publish' && hasOldFile && outcomes.b === 'imported';
       if (!overwrites) return row;
@@ -78,7 +78,7 @@ async function freeze(test: ImporterTest, freezeAt: FreezePoint): Promise<Freeze
   };
 }
 
-function rowOf(who: string, atMs: number, event: PodEvent): TraceRow {
+function rowOf(who: string, atMs: number, event: PodEvent): TraceRow<LockOrStorage> {
   const { did, answer, catalogue } = event;
   const token = Number(event.token);
   const row = { atMs, who, token, storage: storageAfter(event) };

@@ -6,7 +6,7 @@ import { accountWorld, runOrdering } from '../../../sim/account';
 import { AccountRun } from '../../../sim/account-run';
 import { countByMerging } from '../../../sim/explore';
 import { lettersLeft } from '../../../sim/orderings';
-import type { Step, Trace, TraceRow } from '../../../sim/trace';
+import type { LockOrStorage, Step, Trace, TraceRow } from '../../../sim/trace';
 import type { Fencing } from '../../../sim/storage';
 
 /** What the storage checks on each level. */
@@ -50,7 +50,7 @@ export function nextLevel({ storage }: Game): Fencing | undefined {
 }
 
 /** The run so far. When nothing more can be decided, it's told to its end. */
-export function traceOf(game: Game): Trace {
+export function traceOf(game: Game): Trace<LockOrStorage> {
   return isOver(game) ? runOrdering(game.word, game) : runOf(game, []).trace();
 }
 
@@ -102,7 +102,7 @@ export function shortestLoss(rules: Game): { steps: number; ways: number } | und
   return undefined;
 }
 
-function runOf(game: Game, rows?: TraceRow[]): AccountRun {
+function runOf(game: Game, rows?: TraceRow<LockOrStorage>[]): AccountRun {
   const run = new AccountRun(game, rows);
   for (const letter of game.word) run.step(letter);
   return run;
