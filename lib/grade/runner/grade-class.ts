@@ -19,7 +19,7 @@ export function gradeClass(found: Found[], jobs: number, listeners: Listeners<Ro
   const tasks = found.map((each) => async (): Promise<Row> => {
     if ('error' in each) return each;
     try {
-      return { notebook: each.notebook, ...(await gradeSubmission(each, prepare)) };
+      return { notebook: each.notebook, ...(await gradeSubmission(each, { prepare })) };
     } catch (error) {
       return { notebook: each.notebook, error: (error as Error).message };
     }

@@ -20,13 +20,14 @@ export async function judgeCells(
   asked: Question[],
   directory: string,
   limitMs = 120_000,
+  signal?: AbortSignal,
 ): Promise<Record<string, Explained>> {
   const cells = notebook.map((cell) =>
     typeof cell === 'string' ? { type: 'code', source: cell } : cell,
   );
   const outcomes: CellOutcome[] = [];
   const judgements: Record<string, Judgement> = {};
-  const budget = { stepMs: limitMs, remainingMs: LIMITS.notebookMs };
+  const budget = { stepMs: limitMs, remainingMs: LIMITS.notebookMs, signal };
   let runnable = cells
     .map((cell, index) => ({ ...cell, index }))
     .filter((cell) => cell.type === 'code' && !asked.some((each) => isPlainCheck(cell, each)));

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import test from 'node:test';
 import { EXERCISES } from './cells';
@@ -50,4 +52,29 @@ test('a solution grades the exercise beside it, also where the library is elsewh
   const course = directoryWith(t, { [file]: exercise1(), [solution!]: '' });
   process.chdir(path.join(course, 'solutions'));
   assert.match((await gradeExercise('1')).text, /2 of 10 points/);
+});
+
+test("the Stop button ends a grade, and the notebook's process", async (t) => {
+  const server = createServer().listen(0, '127.0.0.1');
+  t.after(() => server.close());
+  await once(server, 'listening');
+  const endless = `
+    const socket = require('node:net').connect(${(server.address() as AddressInfo).port}, '127.0.0.1');
+    await require('node:events').once(socket, 'connect');
+    for (;;);`;
+  const [{ file, solution }] = EXERCISES;
+  const before = process.cwd();
+  t.after(() => process.chdir(before));
+  const course = directoryWith(t, { [file]: exercise1(endless), [solution!]: '' });
+  process.chdir(path.join(course, 'solutions'));
+  const stop = new AbortController();
+  const key = Symbol.for('Jupyter.stopSignal');
+  Reflect.set(globalThis, key, stop.signal);
+  t.after(() => Reflect.deleteProperty(globalThis, key));
+
+  const grading = gradeExercise('1');
+  const [socket] = await once(server, 'connection');
+  stop.abort();
+  await Promise.all([assert.rejects(grading, /aborted/), once(socket, 'close')]);
+  await assert.rejects(gradeExercise('1'), /aborted/, 'also before the process has started');
 });

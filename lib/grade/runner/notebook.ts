@@ -27,17 +27,24 @@ export interface GradedQuestion extends Explained {
 }
 
 /** @throws why the notebook can't be graded */
-export async function gradeNotebook(file: string): Promise<Grade> {
+export async function gradeNotebook(file: string, signal?: AbortSignal): Promise<Grade> {
   const entry = entryAt(path.resolve(file));
   if (entry.kind === 'unreadable') throw new Error(entry.reason);
   if (entry.kind === 'directory') throw new Error("it's a directory");
-  return withScratch(async (scratch) => gradeSubmission(await stage(entry, file, scratch)));
+  return withScratch(async (scratch) =>
+    gradeSubmission(await stage(entry, file, scratch), { signal }),
+  );
 }
 
-/** @param prepare is awaited before any time limit starts, if an answer needs PostgreSQL */
+interface GradingOptions {
+  /** Is awaited before any time limit starts, if an answer needs PostgreSQL. */
+  prepare?: () => Promise<void>;
+  signal?: AbortSignal;
+}
+
 export async function gradeSubmission(
   submission: Submission,
-  prepare = preparePostgres,
+  { prepare = preparePostgres, signal }: GradingOptions,
 ): Promise<Grade> {
   const { exercises, directory } = submission;
   const cells = await cellsOf(submission);
@@ -46,7 +53,7 @@ export async function gradeSubmission(
   if (asked.every((question) => isBlank(cells, question))) return blankGrade(asked, cells);
   if (exercises.some(({ number }) => number === EXERCISE_ON_POSTGRES)) await prepare();
   const limitMs = Math.max(...exercises.map(({ timeLimitSeconds }) => timeLimitSeconds)) * 1_000;
-  return gradeOf(asked, await judgeCells(cells, asked, directory, limitMs));
+  return gradeOf(asked, await judgeCells(cells, asked, directory, limitMs, signal));
 }
 
 /** A question earns all of its points or none. */

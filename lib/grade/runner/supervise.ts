@@ -18,6 +18,8 @@ export interface TimeBudget {
   stepMs: number;
   /** For the whole notebook. It's counted down across restarts. */
   remainingMs: number;
+  /** Ends the job early. */
+  signal?: AbortSignal;
 }
 
 /**
@@ -31,6 +33,7 @@ export async function supervise(
   budget: TimeBudget,
   onMessage: (message: Message) => void,
 ): Promise<Crash | undefined> {
+  budget.signal?.throwIfAborted();
   const child = start(job.directory);
   let sampler: NodeJS.Timeout | undefined;
   try {
@@ -68,7 +71,8 @@ export async function supervise(
         time.elapsedMs += SAMPLE_EVERY_MS;
         const limitMs =
           step.phase === 'start' || step.phase === 'compile' ? LIMITS.compileMs : budget.stepMs;
-        if (usage.memoryBytes > LIMITS.memoryBytes) crash('fills the memory');
+        if (budget.signal?.aborted) reject(budget.signal.reason);
+        else if (usage.memoryBytes > LIMITS.memoryBytes) crash('fills the memory');
         else if (time.chargedMs > limitMs) crash(`doesn't end within ${limitMs / 1_000} s`);
         else if (time.elapsedMs > limitMs + LIMITS.waitForCoreMs) fail(TOO_BUSY);
         else if (budget.remainingMs < 0) fail(TOO_LONG);
