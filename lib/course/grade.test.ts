@@ -8,9 +8,11 @@ import test, { type TestContext } from 'node:test';
 import { EXERCISES } from '../grade/runner/cells';
 import {
   COMMAND,
+  committed,
   directoryWith,
   exercise1,
   type Files,
+  FORMAT_2,
   notebookOf,
   runGrade,
   zipOf,
@@ -57,6 +59,33 @@ test('--csv grades a zip', (t) => {
     /^notebook,points,of,1.1,.*,1.7,error\r\n'=a.zip\/exercises\/1.ipynb,\d,10,.*,passed,.*,\r\n$/,
   );
   assert.equal(status, 0);
+});
+
+test('a solution that gets points is pointed out, unless it is in solutions/', (t) => {
+  const solution = committed('HEAD', EXERCISES[0].solution!);
+  const directory = directoryWith(t, {
+    'named.ipynb': solution,
+    'in/earlier.ipynb': committed(FORMAT_2, EXERCISES[0].solution!),
+    'in/own.ipynb': committed(FORMAT_2, EXERCISES[0].file),
+    'solutions/1.ipynb': solution,
+  });
+  const { rows, stderr } = runGrade(directory, ['--json', 'named.ipynb', 'in', 'solutions']);
+  assert.deepEqual(
+    rows().map(({ points }) => points),
+    [10, 10, 0, 10],
+  );
+  assert.match(stderr, /course's solutions.*:\n {2}named.ipynb\n {2}in\/earlier.ipynb\n\n/);
+});
+
+test('a class may be larger than the heap of its grader', (t) => {
+  const notebook = JSON.parse(committed('HEAD', EXERCISES[0].file));
+  notebook.cells.push({ cell_type: 'markdown', source: 'x'.repeat(500_000) });
+  const directory = directoryWith(t, { 'a.ipynb': JSON.stringify(notebook) });
+  const env = { NODE_OPTIONS: '--max-old-space-size=40' };
+  const { stderr } = runGrade(directory, ['--csv', '--jobs=2', ...Array(150).fill('a.ipynb')], {
+    env,
+  });
+  assert.match(stderr, /150 graded, 0 not graded/);
 });
 
 test('wrong usage exits with 2, and help with 0', (t) => {

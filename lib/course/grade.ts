@@ -8,7 +8,14 @@ import { findSubmissions, type Found, type Place } from '../grade/runner/find-su
 import { exerciseFile, SAVE_FIRST } from '../grade/runner/grade';
 import { defaultJobs, gradeClass, type Row } from '../grade/runner/grade-class';
 import { MostMissed } from '../grade/runner/most-missed';
-import { csvHeader, csvRow, describeLeftOut, jsonRow, printable } from '../grade/runner/output';
+import {
+  csvHeader,
+  csvRow,
+  describeCopiedSolutions,
+  describeLeftOut,
+  jsonRow,
+  printable,
+} from '../grade/runner/output';
 import { report } from '../grade/runner/report';
 import { withScratch } from '../grade/runner/scratch';
 import { ROOT } from '../grade/runner/workspace';
@@ -56,6 +63,9 @@ async function main(): Promise<void> {
     }
     const { errors, missed } = await gradeAll(found, jobs, format);
     if (errors > 0) process.exitCode = 1;
+
+    const copies = found.filter((each) => !('error' in each) && each.isCopiedSolution);
+    if (copies.length > 0) console.error(`\n${describeCopiedSolutions(copies)}`);
 
     const isOwnWork = positionals.every(isExerciseNumber);
     const named = leftOut.filter(

@@ -1,6 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 import groupBy from 'lodash/groupBy';
-import type { LeftOut } from './find-submissions';
+import type { Found, LeftOut } from './find-submissions';
 import type { Row } from './grade-class';
 
 /** @param ids the questions that get a column */
@@ -26,6 +26,13 @@ export function describeLeftOut(leftOut: LeftOut[]): string {
     ])
     .map(printable)
     .join('\n');
+}
+
+export function describeCopiedSolutions(copies: Found[]): string {
+  return [
+    "These have cells from the course's solutions, so look at them before you trust their points:",
+    ...copies.map(({ notebook }) => `  ${printable(notebook)}`),
+  ].join('\n');
 }
 
 /** Spells out control characters as JSON does, so that a name can't steer a terminal. */

@@ -8,6 +8,7 @@ import { enforce, LIMITS, megabytes } from './limits';
 import {
   formatOf,
   type Notebook,
+  type NotebookCell,
   parseNotebook,
   refuseNewerFormat,
   sourceOf,
@@ -21,6 +22,8 @@ export interface Submission {
   directory: string;
   /** It has the title of one of the course's solutions. */
   isSolution: boolean;
+  /** It's outside `solutions/`, but has a title or a cell that only solutions have. */
+  isCopiedSolution: boolean;
 }
 
 export class NotAnExerciseError extends Error {
@@ -54,7 +57,10 @@ export async function stage(file: FileEntry, label: string, scratch: string): Pr
     code.map(({ source }) => source),
   );
   await writeFile(path.join(directory, CELLS_FILE), JSON.stringify(cells));
-  return { exercises, directory, isSolution: /^# Solution \d+ · /.test(cells[0].source) };
+  const isSolution = /^# Solution \d+ · /.test(cells[0].source);
+  const isCopiedSolution =
+    (isSolution || notebook.cells.some(isSolutionOnly)) && file.parent().name !== 'solutions';
+  return { exercises, directory, isSolution, isCopiedSolution };
 }
 
 export async function cellsOf({ directory }: Submission): Promise<Cell[]> {
@@ -74,6 +80,11 @@ async function readNotebook(file: FileEntry): Promise<Notebook> {
   const bytes = await file.read();
   enforce('its number of JSON objects', countObjects(bytes), LIMITS.jsonObjects);
   return parseNotebook(bytes);
+}
+
+/** In format 2, a solution has its exercise's title, so only this tag tells them apart. */
+function isSolutionOnly({ metadata }: NotebookCell): boolean {
+  return Array.isArray(metadata?.tags) && metadata.tags.includes('solution-only');
 }
 
 function enforceCodeLimits(cells: Cell[]): void {
