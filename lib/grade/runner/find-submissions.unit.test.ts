@@ -193,6 +193,16 @@ test('too much code, JSON or nesting, and an encrypted zip, are refused', async 
   for (const [i, reason] of reasons.entries()) assert.match(rows[i], reason);
 });
 
+test('a notebook that imports too much is refused', async (t) => {
+  const files = { 'a.ipynb': exercise1("import './big';"), 'big.ts': '' };
+  const { rows } = await search(t, files, (directory) =>
+    truncateSync(path.join(directory, 'big.ts'), 51 * 2 ** 20),
+  );
+  assert.deepEqual(rows, [
+    'a.ipynb: the size of the files that it imports is 51 MB, and the limit is 50 MB',
+  ]);
+});
+
 test('format 1 gets no grade, but the command that grades it', async (t) => {
   for (const { solution } of EXERCISES) {
     const { rows } = await search(t, { 'my work.ipynb': committed(FORMAT_1, solution!) });

@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
+import path from 'node:path';
 import test from 'node:test';
+import { supervise } from './supervise';
 import { judged } from './test/judged';
 import { processesByPs, usageOf } from './usage';
+import { ROOT } from './workspace';
 
 const RIGHT = "const refutation = 'AAAPBBBBA';";
 
@@ -44,4 +47,20 @@ test('a process that is killed, or a compiler that crashes, gives no grade', asy
 test('ps reports what a process uses', () => {
   const ratio = usageOf(process.pid, processesByPs()).memoryBytes / process.memoryUsage.rss();
   assert.ok(ratio > 0.5 && ratio < 5, `${ratio}`);
+});
+
+test('a notebook may crash 20 times, and gets no grade after that', async () => {
+  const crashing = (times: number) => judged([...Array(times).fill('process.exit()'), RIGHT]);
+  assert.match((await crashing(20))[6], /^passed/);
+  await assert.rejects(crashing(21), /hangs and crashes is 21, and the limit is 20/);
+});
+
+test('a notebook whose whole time is used up gets no grade', async () => {
+  const cells = [{ index: 0, source: 'for (;;);' }];
+  const job = { directory: path.join(ROOT, 'exercises'), cells, questions: [] };
+  const budget = { stepMs: 30_000, remainingMs: 1_000 };
+  await assert.rejects(
+    supervise(job, budget, () => {}),
+    /runs for more than 15 minutes/,
+  );
 });
