@@ -3,6 +3,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
 import { compileCell, type CompiledCell } from '../../kernel/compile';
 import { tslab } from '../../kernel/display';
 import { Cells } from '../../kernel/run';
@@ -13,6 +14,10 @@ import { check, questions } from '../questions';
 import type { CellOutcome, Job, Judgement, Message, Step } from './protocol';
 
 const MAX_MESSAGE_LENGTH = 2_000;
+
+// The process ends before inlining pays for its compiling, which takes a core from other notebooks.
+// It's set here, since Node wouldn't start with a flag that a later V8 has dropped.
+setFlagsFromString('--no-turbo-inlining');
 
 // A kernel has no `process.send`, and goes on after these errors.
 const sendToGrader = process.send!.bind(process);
