@@ -54,9 +54,7 @@ export function runOrdering(word: string, options: AccountOptions): Trace<LockOr
 }
 
 /** Every ordering of two clients and two pauses, or of the letters you give it. */
-export function accountWorld(
-  options: AccountOptions & { letters?: Letters },
-): World<AccountRun> & {
+export function accountWorld(options: AccountOptions & { letters?: Letters }): World<AccountRun> & {
   always: WorldProperties<AccountRun>;
   trace(word: string): Trace<LockOrStorage>;
 } {

@@ -1,36 +1,43 @@
 // `npm run bench -- grade`: what grading in parallel gains, and how memory grows with the class.
-import mapValues from 'lodash/mapValues';
-import { spawn } from 'node:child_process';
+import chunk from 'lodash/chunk';
+import sumBy from 'lodash/sumBy';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpus } from 'node:os';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { dataTable } from '../../show/data-table';
 import { EXERCISES } from './cells';
 import { defaultJobs } from './grade-class';
 import { withScratch } from './scratch';
-import { SAMPLE_EVERY_MS, usageOf } from './usage';
+import { usageOf } from './usage';
 import { ROOT } from './workspace';
 
 const HELP = `npm run bench -- grade   grades solved copies of exercises 1 to 3: one by one, on all cores, and ten times as many
 
-  --rounds N      how often to time the smaller class; the median counts (default: 1)
-  --notebooks N   its size (default: 30)`;
+  --rounds N      how often to time the smaller class; the median counts (default: 3)
+  --notebooks N   its size (default: 30)
+  --only WHAT     time or memory`;
 
 /** As in package.json. Without it, V8 enlarges the young generation the longer a class takes. */
 const HEAP_FLAG = '--max-semi-space-size=1';
 
-interface Measurement {
+/** A type checker lives for half a second, and is largest at its end. */
+const SAMPLE_EVERY_MS = 60;
+
+interface Timing {
   ms: number;
-  /** The resident memory of all processes together, at its peak. */
-  megabytes: number;
+  busyCores: number;
 }
 
 async function main(): Promise<void> {
   const { values } = parseArgs({
     options: {
-      rounds: { type: 'string', default: '1' },
+      rounds: { type: 'string', default: '3' },
       notebooks: { type: 'string', default: '30' },
+      only: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
     },
   });
@@ -39,65 +46,104 @@ async function main(): Promise<void> {
   if (![rounds, size].every((value) => Number.isInteger(value) && value > 0)) {
     throw new Error('--rounds and --notebooks take a whole number from 1 up.');
   }
-
-  const jobs = defaultJobs();
-  const runs: Record<string, Measurement[]> = { separate: [], serial: [], parallel: [] };
-  await withClass(size, async (students) => {
-    for (let round = 1; round <= rounds; round++) {
-      console.error(`Grading ${size} notebooks in three ways, round ${round} of ${rounds} …`);
-      runs.separate.push(await measureSeparately(students));
-      runs.serial.push(await measure(students, 1));
-      runs.parallel.push(await measure(students, jobs));
-    }
-  });
-  const { separate, serial, parallel } = mapValues(runs, median);
-  console.error(`Grading ${size * 10} notebooks …`);
-  const large = await withClass(size * 10, (students) => measure(students, jobs));
-
-  const rows = [
-    { notebooks: size, how: 'a command for each', ...separate },
-    { notebooks: size, how: '--jobs 1', ...serial },
-    { notebooks: size, how: `--jobs ${jobs}`, ...parallel },
-    { notebooks: size * 10, how: `--jobs ${jobs}`, ...large },
-  ];
-  const ratio = (a: number, b: number): string => (a / b).toFixed(2);
-  console.log(`${dataTable(rows).text}
-
-Time, --jobs ${jobs} / a command for each: ${ratio(parallel.ms, separate.ms)}
-Time, --jobs ${jobs} / --jobs 1: ${ratio(parallel.ms, serial.ms)}
-Memory, ${size * 10} / ${size} notebooks: ${ratio(large.megabytes, parallel.megabytes)}`);
-}
-
-async function measureSeparately(students: string[]): Promise<Measurement> {
-  const total = { ms: 0, megabytes: 0 };
-  for (const student of students) {
-    const { ms, megabytes } = await measure([student], 1);
-    total.ms += ms;
-    total.megabytes = Math.max(total.megabytes, megabytes);
+  if (![undefined, 'time', 'memory'].includes(values.only)) {
+    throw new Error('--only takes time or memory.');
   }
-  return total;
+  if (values.only !== 'memory') await withClass(size, (students) => compareTime(students, rounds));
+  if (values.only !== 'time')
+    await withClass(size * 10, (students) => compareMemory(students, size));
 }
 
-/** Starts the command directly: npm and the set-up would only add to each start. */
-async function measure(students: string[], jobs: number): Promise<Measurement> {
-  const command = path.join(ROOT, 'lib/dist/course/grade.js');
-  const startedAtMs = performance.now();
-  const args = [HEAP_FLAG, command, '--json', `--jobs=${jobs}`, ...students];
-  const grader = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
-  let output = '';
-  grader.stdout.on('data', (chunk) => (output += chunk));
+/** The ways take turns, and ratios are taken within a round, since a machine's speed drifts. */
+async function compareTime(students: string[], rounds: number): Promise<void> {
+  const ways: Record<string, () => Promise<Timing>> = {
+    'at once': () => time([students], defaultJobs()),
+    'one by one, a command for each': () => time(chunk(students, 1), 1),
+    'one by one, --jobs 1': () => time([students], 1),
+  };
+  const pinned = onOneCore();
+  if (pinned) ways['one by one, --jobs 1 on one core'] = () => time([students], 1, pinned);
+  else console.error("There's no taskset here, so the run on one core is left out.");
+
+  const runs: Record<string, Timing>[] = [];
+  for (let round = 1; round <= rounds; round++) {
+    console.error(`Timing ${students.length} notebooks, round ${round} of ${rounds} …`);
+    const run: Record<string, Timing> = {};
+    for (const [how, measure] of Object.entries(ways)) run[how] = await measure();
+    runs.push(run);
+  }
+  const rows = Object.keys(ways).map((how) => ({
+    how,
+    seconds: median(runs.map((run) => run[how].ms / 1_000)).toFixed(1),
+    'busy cores': median(runs.map((run) => run[how].busyCores)).toFixed(2),
+    'at once / this': median(runs.map((run) => run['at once'].ms / run[how].ms)).toFixed(2),
+  }));
+  console.log(`${dataTable(rows, `Time for ${students.length} notebooks`).text}\n`);
+}
+
+/**
+ * Memory peaks when the jobs' type checkers happen to coincide, and a longer run has more chances
+ * of that. So both sides grade the same notebooks: in small classes, and as one.
+ */
+async function compareMemory(students: string[], size: number): Promise<void> {
+  console.error(`Grading ${students.length} notebooks in classes of ${size}, and as one class …`);
+  const small: number[] = [];
+  for (const each of chunk(students, size)) small.push(await peakMegabytes(each));
+  const large = await peakMegabytes(students);
+  const peaks: [string, number][] = [
+    [`${students.length}`, large],
+    [`${size}, highest of ${small.length} classes`, Math.max(...small)],
+    [`${size}, median`, median(small)],
+  ];
+  const rows = peaks.map(([notebooks, megabytes]) => ({
+    notebooks,
+    MB: Math.round(megabytes),
+    [`${students.length} / this`]: (large / megabytes).toFixed(2),
+  }));
+  console.log(dataTable(rows, 'Peak resident memory of all processes together').text);
+}
+
+/** The prefix that pins a command to a core. Without it, V8's and Go's threads use the others. */
+function onOneCore(): string[] | undefined {
+  const { stdout } = spawnSync('taskset', ['-cp', `${process.pid}`], { encoding: 'utf8' });
+  const lastAllowed = stdout?.trim().match(/\d+$/)?.[0];
+  return lastAllowed ? ['taskset', '-c', lastAllowed] : undefined;
+}
+
+async function time(classes: string[][], jobs: number, prefix?: string[]): Promise<Timing> {
+  const busyMs = (): number => sumBy(cpus(), ({ times }) => times.user + times.nice + times.sys);
+  const [startedAtMs, busyBeforeMs] = [performance.now(), busyMs()];
+  for (const students of classes) {
+    await fullMarks(startGrader(students, jobs, prefix), students.length);
+  }
+  const ms = performance.now() - startedAtMs;
+  return { ms, busyCores: (busyMs() - busyBeforeMs) / ms };
+}
+
+/** Not measured along with the time: sampling would slow only the runs that leave no core free. */
+async function peakMegabytes(students: string[]): Promise<number> {
+  const grader = startGrader(students, defaultJobs());
   let peakBytes = 0;
   const sampler = setInterval(() => {
     peakBytes = Math.max(peakBytes, usageOf(grader.pid!).memoryBytes);
   }, SAMPLE_EVERY_MS);
-  await once(grader, 'close').finally(() => clearInterval(sampler));
-  const ms = Math.round(performance.now() - startedAtMs);
+  await fullMarks(grader, students.length).finally(() => clearInterval(sampler));
+  return peakBytes / 2 ** 20;
+}
 
+/** Starts the command directly: npm and the set-up would only add to each start. */
+function startGrader(students: string[], jobs: number, prefix: string[] = []): ChildProcess {
+  const command = path.join(ROOT, 'lib/dist/course/grade.js');
+  const [program, ...args] = [...prefix, process.execPath, HEAP_FLAG, command];
+  args.push('--json', `--jobs=${jobs}`, ...students);
+  return spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
+}
+
+async function fullMarks(grader: ChildProcess, expected: number): Promise<void> {
+  const [output] = await Promise.all([text(grader.stdout!), once(grader, 'close')]);
   const grades = (output.match(/.+/g) ?? []).map((line) => JSON.parse(line));
   const solved = grades.filter(({ points, of }) => points > 0 && points === of).length;
-  if (solved < students.length)
-    throw new Error(`Only ${solved} of ${students.length} got full marks.`);
-  return { ms, megabytes: Math.round(peakBytes / 2 ** 20) };
+  if (solved < expected) throw new Error(`Only ${solved} of ${expected} got full marks.`);
 }
 
 /** A directory for each student. Exercise 4 is left out: its pods use several cores already. */
@@ -118,8 +164,8 @@ function withClass<T>(size: number, use: (students: string[]) => Promise<T>): Pr
   });
 }
 
-function median(runs: Measurement[]): Measurement {
-  return runs.toSorted((a, b) => a.ms - b.ms)[Math.floor(runs.length / 2)];
+function median(values: number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
 // Unlike a signal, an exit deletes the scratch directory.
