@@ -10,7 +10,7 @@ export const SAVE_FIRST =
 export async function grade(exercise: string): Promise<Shown> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   // Loaded here, because lessons don't need it.
-  const [{ gradeNotebook, ROOT }, { report }] = await Promise.all([
+  const [{ gradeUnlessAborted, ROOT }, { report }] = await Promise.all([
     import('./notebook'),
     import('./report'),
   ]);
@@ -27,7 +27,7 @@ export async function grade(exercise: string): Promise<Shown> {
     dateStyle: 'medium',
     timeStyle: 'short',
   });
-  const earned = await gradeNotebook(file, stop).catch((error: Error) => {
+  const earned = await gradeUnlessAborted(file, stop).catch((error: Error) => {
     throw new Error(`${name} can't be graded: ${error.message}`);
   });
   return stack(report(name, earned), paragraph(quiet(`As saved on ${savedAt}. ${SAVE_FIRST}`)));

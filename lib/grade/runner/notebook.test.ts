@@ -20,6 +20,12 @@ for (const { number, file } of EXERCISES) {
   });
 }
 
+test('gradeNotebook can be handed to map', async (t) => {
+  const file = path.join(directoryWith(t, { 'a.ipynb': exercise1() }), 'a.ipynb');
+  const [{ points }] = await Promise.all([file].map(gradeNotebook));
+  assert.equal(points, 2);
+});
+
 test('answers to two exercises count, and may come from files beside the notebook', async (t) => {
   const directory = directoryWith(t, {
     'a.ipynb': notebookOf(

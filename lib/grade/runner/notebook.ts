@@ -27,7 +27,11 @@ export interface GradedQuestion extends Explained {
 }
 
 /** @throws why the notebook can't be graded */
-export async function gradeNotebook(file: string, signal?: AbortSignal): Promise<Grade> {
+export function gradeNotebook(file: string): Promise<Grade> {
+  return gradeUnlessAborted(file);
+}
+
+export async function gradeUnlessAborted(file: string, signal?: AbortSignal): Promise<Grade> {
   const entry = entryAt(path.resolve(file));
   if (entry.kind === 'unreadable') throw new Error(entry.reason);
   if (entry.kind === 'directory') throw new Error("it's a directory");
