@@ -101,6 +101,9 @@ function whyNotJson(text: string, error: Error): string {
   if (text.startsWith('version https://git-lfs')) {
     return "it's a Git LFS pointer. In its clone, run: git lfs pull";
   }
+  if (!text.startsWith('{') && !text.includes('"cell_type"')) {
+    return "it isn't a notebook. Hand in the .ipynb file";
+  }
   const offset = /at position (\d+)/.exec(error.message)?.[1];
   const cause = offset
     ? `its JSON breaks at line ${lineAt(Number(offset))}`

@@ -38,6 +38,8 @@ test('a damaged notebook is refused with its cause', () => {
     '{\n"cells": [],\n}': /breaks at line 3/,
     '{\n<<<<<<< HEAD\n}': /conflict marks, from line 2/,
     '<!DOCTYPE html>': /web page/,
+    '%PDF-1.7': /it isn't a notebook. Hand in the .ipynb file/,
+    'const answer = 1;': /it isn't a notebook/,
   };
   for (const [text, cause] of Object.entries(causes))
     assert.throws(() => parseNotebook(text), cause);
