@@ -52,7 +52,10 @@ test('--json has the fields and exit code of 11eaa0b, and a class gets progress 
 });
 
 test('--csv grades a zip', (t) => {
-  const zip = zipOf({ 'exercises/1.ipynb': exercise1(), 'notebooks/03-a.ipynb': notebookOf('1') });
+  const zip = zipOf({
+    'exercises/1.ipynb': exercise1(),
+    'notebooks/02-a-lease.ipynb': notebookOf('1'),
+  });
   const { stdout, status } = runGrade(directoryWith(t, { '=a.zip': zip }), ['=a.zip', '--csv']);
   assert.match(
     stdout,
@@ -61,20 +64,34 @@ test('--csv grades a zip', (t) => {
   assert.equal(status, 0);
 });
 
-test('a solution that gets points is pointed out, unless it is in solutions/', (t) => {
-  const solution = committed('HEAD', EXERCISES[0].solution!);
-  const directory = directoryWith(t, {
-    'named.ipynb': solution,
-    'in/earlier.ipynb': committed(FORMAT_2, EXERCISES[0].solution!),
-    'in/own.ipynb': committed(FORMAT_2, EXERCISES[0].file),
-    'solutions/1.ipynb': solution,
+test("a solution that gets points has a warning in its row, unless it's this course's own", (t) => {
+  const own = EXERCISES[0].solution!;
+  const solution = committed('HEAD', own);
+  const { course, command } = courseWith(t, {
+    [own]: solution,
+    'ann/solutions/1.ipynb': solution,
+    'bo/solutions/1.ipynb': committed(FORMAT_2, own),
   });
-  const { rows, stderr } = runGrade(directory, ['--json', 'named.ipynb', 'in', 'solutions']);
+  const { rows, stderr } = runGrade(course, ['--json', 'solutions', own, 'ann/solutions', 'bo'], {
+    command,
+  });
+  const warning = "it has cells from the course's solution";
   assert.deepEqual(
-    rows().map(({ points }) => points),
-    [10, 10, 0, 10],
+    rows().map((row) => [row.points, row.warning]),
+    [
+      [10, undefined],
+      [10, undefined],
+      [10, warning],
+      [10, warning],
+    ],
   );
-  assert.match(stderr, /course's solutions.*:\n {2}named.ipynb\n {2}in\/earlier.ipynb\n\n/);
+  assert.match(stderr, /solutions.*:\n {2}ann\/solutions\/1.ipynb\n {2}bo\/solutions\/1.ipynb\n\n/);
+  for (const args of [['--csv', 'bo'], ['bo']]) {
+    assert.ok(
+      runGrade(course, args, { command }).stdout.includes(`Warning: ${warning}`),
+      `${args}`,
+    );
+  }
 });
 
 test('a class may be larger than the heap of its grader', (t) => {

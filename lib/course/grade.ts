@@ -64,7 +64,7 @@ async function main(): Promise<void> {
     const { errors, missed } = await gradeAll(found, jobs, format);
     if (errors > 0) process.exitCode = 1;
 
-    const copies = found.filter((each) => !('error' in each) && each.isCopiedSolution);
+    const copies = found.filter(({ warning }) => warning);
     if (copies.length > 0) console.error(`\n${describeCopiedSolutions(copies)}`);
 
     const isOwnWork = positionals.every(isExerciseNumber);
@@ -136,7 +136,10 @@ function print(row: Row, format: Format, ids: string[]): void {
   else if (format === 'csv') process.stdout.write(csvRow(row, ids));
   else if ('error' in row)
     console.error(printable(`✗ ${row.notebook} can't be graded: ${row.error}`));
-  else console.log(`\n${report(printable(row.notebook), row).text}\n`);
+  else {
+    console.log(`\n${report(printable(row.notebook), row).text}\n`);
+    if (row.warning) console.log(`Warning: ${row.warning}.\n`);
+  }
 }
 
 // Unlike a signal, an exit deletes the scratch directory.

@@ -1,8 +1,18 @@
+import difference from 'lodash/difference';
 import sortBy from 'lodash/sortBy';
+import { basename, dirname, join } from 'node:path';
+import { manifest } from '../../manifest';
 import { type Directory, type Entry, entryAt, type FileEntry } from './entries';
 import { enforce, LIMITS } from './limits';
 import { decodeText } from './read-notebook';
-import { isOfFormat1, NotAnExerciseError, stage, type Submission } from './submission';
+import {
+  isFromSolutions,
+  isOfFormat1,
+  NotAnExerciseError,
+  stage,
+  type Submission,
+} from './submission';
+import { ROOT } from './workspace';
 import { type Allowance, isZip, withZip } from './zip';
 
 /** A file, zip or directory to grade. */
@@ -12,7 +22,7 @@ export interface Place {
 }
 
 /** What will be a row. */
-export type Found = { notebook: string } & (Submission | { error: string });
+export type Found = { notebook: string; warning?: string } & (Submission | { error: string });
 
 export interface LeftOut {
   label: string;
@@ -28,7 +38,14 @@ export interface Findings {
 export async function findSubmissions(places: Place[], scratch: string): Promise<Findings> {
   const search = new Search(scratch);
   for (const { path, label } of places) {
-    await search.visit(entryAt(path), { label, inCourse: false, depth: 0, zipDepth: 0 });
+    const inOurSolutions = [path, dirname(path)].includes(join(ROOT, 'solutions'));
+    await search.visit(entryAt(path), {
+      label,
+      inCourse: false,
+      inOurSolutions,
+      depth: 0,
+      zipDepth: 0,
+    });
   }
   return { found: search.found, leftOut: search.leftOut };
 }
@@ -37,6 +54,8 @@ interface Position {
   label: string;
   /** In a course, there are files and notebooks that aren't meant to be graded. */
   inCourse: boolean;
+  /** The user has asked for the solutions of the course that grades. */
+  inOurSolutions: boolean;
   /** 0 for what the user has named, which is never left out because of its name. */
   depth: number;
   zipDepth: number;
@@ -48,7 +67,8 @@ const NOTEBOOK = /\.ipynb(\.txt|\.json)?$/i;
 /** For these, the content decides. */
 const MAYBE_NOTEBOOK = /\.ipynb|\.(txt|json)$|^[^.]+$/i;
 const COURSE_MATERIAL = /^(lib|data|\..*)$/;
-const LESSON = /^\d\d-/;
+const CODE = /\.([cm]?[jt]s|sql)$/i;
+const LESSONS = manifest.filter(({ kind }) => kind === 'lesson').map(({ file }) => basename(file));
 
 const LEFT_OUT_BY_NAME: [RegExp, string][] = [
   [/^(__MACOSX$|\._)/, 'metadata that macOS adds'],
@@ -84,13 +104,16 @@ class Search {
     const isClone = isCourse(entries);
     // Any other directory in a course may be where a teacher keeps the submissions.
     const inCourse = isClone || ['exercises', 'notebooks'].includes(directory.name);
-    for (const entry of entries) {
+    const solutions =
+      at.inCourse && directory.name === 'solutions' ? await solutionsIn(entries) : [];
+    if (solutions.length > 0) this.leaveOut(at, "the course's solutions");
+    for (const entry of difference(entries, solutions)) {
       const label = at.label === '.' ? entry.name : `${at.label}/${entry.name}`;
       const position = { ...at, label, inCourse, depth: at.depth + 1 };
-      const isLesson = at.inCourse && directory.name === 'notebooks' && LESSON.test(entry.name);
+      const isLesson =
+        at.inCourse && directory.name === 'notebooks' && LESSONS.includes(entry.name);
       if (isLesson || (isClone && COURSE_MATERIAL.test(entry.name))) continue;
-      if (isClone && entry.name === 'solutions') this.leaveOut(position, "the course's solutions");
-      else await this.visit(entry, position);
+      await this.visit(entry, position);
     }
     const isAccountedFor = !isClone && (at.inCourse || this.leftOut.length > leftOutBefore);
     if (this.found.length === foundBefore && !isAccountedFor)
@@ -108,7 +131,10 @@ class Search {
 
   private async visitFile(file: FileEntry, at: Position): Promise<void> {
     if (at.depth > 0 && !(await isNotebook(file))) {
-      if (!at.inCourse) this.leaveOut(at, 'not a notebook');
+      const reason = CODE.test(file.name)
+        ? 'code, which counts if a notebook imports it'
+        : 'not a notebook';
+      if (!at.inCourse) this.leaveOut(at, reason);
       return;
     }
     const submission = await stage(file, at.label, this.scratch);
@@ -117,7 +143,11 @@ class Search {
     if (submission.isSolution && !wasAskedFor) {
       throw new Error("it's the course's solution. The notebook to hand in is in exercises/");
     }
-    this.found.push({ notebook: at.label, ...submission });
+    const found: Found = { notebook: at.label, ...submission };
+    if (submission.hasSolutionCells && !at.inOurSolutions) {
+      found.warning = "it has cells from the course's solution";
+    }
+    this.found.push(found);
   }
 
   private leaveOut({ label }: Position, reason: string): void {
@@ -132,6 +162,14 @@ async function whyLeftOut(entry: Entry): Promise<string | undefined> {
   return entry.kind === 'file' && (await isOfFormat1(entry))
     ? 'kept from the first release: npm run legacy -- grade FILE'
     : 'a copy that reset or update has kept';
+}
+
+async function solutionsIn(entries: Entry[]): Promise<Entry[]> {
+  const solutions: Entry[] = [];
+  for (const entry of entries) {
+    if (entry.kind === 'file' && (await isFromSolutions(entry))) solutions.push(entry);
+  }
+  return solutions;
 }
 
 async function isNotebook({ name, size, read }: FileEntry): Promise<boolean> {

@@ -4,18 +4,21 @@ import path from 'node:path';
 import test, { type TestContext } from 'node:test';
 import { EXERCISES } from './cells';
 import { findSubmissions } from './find-submissions';
+import { parseNotebook } from './read-notebook';
 import {
   committed,
   directoryWith,
   exercise1,
   type Files,
   FORMAT_1,
+  FORMAT_2,
   notebookOf,
   zipOf,
 } from './test/fixtures';
 
 const answers = exercise1();
 const lesson = notebookOf('1 + 1');
+const solution = committed('HEAD', EXERCISES[0].solution!);
 
 async function search(t: TestContext, files: Files, change = (_directory: string) => {}) {
   const directory = directoryWith(t, files);
@@ -28,6 +31,7 @@ async function search(t: TestContext, files: Files, change = (_directory: string
       'error' in each ? `${each.notebook}: ${each.error}` : each.notebook,
     ),
     leftOut: leftOut.map(({ label, reason }) => `${label}: ${reason}`),
+    warned: found.filter((each) => 'warning' in each).map(({ notebook }) => notebook),
     staged: found.flatMap((each) => ('error' in each ? [] : each.directory)),
   };
 }
@@ -54,6 +58,7 @@ test('everything in a folder gets a row, or is named as left out', async (t) => 
     'hal.zip': zipOf({}),
     'ida.ipynb': lesson,
     'jo/.git/HEAD': '',
+    'kim.ts': '',
   });
   assert.deepEqual(rows, [
     'BO.IPYNB',
@@ -68,6 +73,7 @@ test('everything in a folder gets a row, or is named as left out', async (t) => 
     'gus.tar.gz: an archive, but not a zip: unpack it first',
     'hal.zip: no exercise in it',
     'jo: no exercise in it',
+    'kim.ts: code, which counts if a notebook imports it',
   ]);
 });
 
@@ -76,11 +82,16 @@ test('of a clone, only the exercises are graded', async (t) => {
     'ann/README.md': '',
     'ann/exercises/1.ipynb': answers,
     'ann/exercises/Untitled.ipynb': lesson,
-    'ann/notebooks/01-lesson.ipynb': '{ half',
+    'ann/notebooks/02-a-lease.ipynb': '{ half',
     'ann/notebooks/moved.ipynb': answers,
     'ann/node_modules/x/1.ipynb': answers,
-    'ann/solutions/1.ipynb': answers,
-    'bo.zip': zipOf({ 'main/solutions/1.ipynb': answers, 'main/notebooks/01-a.ipynb': lesson }),
+    'ann/solutions/1.ipynb': solution,
+    'ann/solutions/first.ipynb': committed(FORMAT_1, EXERCISES[0].solution!),
+    'ann/solutions/second.ipynb': committed(FORMAT_2, EXERCISES[0].solution!),
+    'bo.zip': zipOf({
+      'main/solutions/1.ipynb': solution,
+      'main/notebooks/02-a-lease.ipynb': lesson,
+    }),
   });
   assert.deepEqual(rows, ['ann/exercises/1.ipynb', 'ann/notebooks/moved.ipynb']);
   assert.deepEqual(leftOut, [
@@ -91,8 +102,57 @@ test('of a clone, only the exercises are graded', async (t) => {
   ]);
 });
 
+test("a student's own work is found among the solutions and the lessons", async (t) => {
+  const { rows, leftOut } = await search(t, {
+    'ann/exercises/1.ipynb': answers,
+    [`ann/${EXERCISES[0].solution}`]: answers,
+    'bo/notebooks/01-my-answers.ipynb': answers,
+    'bo/solutions/1.ipynb': solution,
+    'bo/solutions/mine.ipynb': answers,
+  });
+  assert.deepEqual(rows, [
+    'ann/exercises/1.ipynb',
+    `ann/${EXERCISES[0].solution}`,
+    'bo/notebooks/01-my-answers.ipynb',
+    'bo/solutions/mine.ipynb',
+  ]);
+  assert.deepEqual(leftOut, ["bo/solutions: the course's solutions"]);
+});
+
+test("a solution's answers and explanations give it away, but its title and grade don't", async (t) => {
+  const { cells } = parseNotebook(solution);
+  const withCells = (...added: unknown[]) =>
+    JSON.stringify({ cells: [...added, ...parseNotebook(answers).cells] });
+  const copyOf = (id: string) => ({ ...cells.find((cell) => cell.id === id), id: 'pasted' });
+  const { rows, warned } = await search(t, {
+    'answer.ipynb': withCells(copyOf('ts-const-scenario1-ending')),
+    'explanation.ipynb': withCells(copyOf('md-of-the-560-orderings-with-two-pauses-54')),
+    'grade.ipynb': withCells(
+      copyOf('md-your-grade'),
+      copyOf('ts-import-grade-from-lib-await-grade-1'),
+    ),
+    'stripped.ipynb': JSON.stringify({ cells: cells.map((cell) => ({ ...cell, metadata: {} })) }),
+    'title.ipynb': withCells({ cell_type: 'markdown', source: '# Solution 1 · My answers' }),
+  });
+  assert.deepEqual(rows, [
+    'answer.ipynb',
+    'explanation.ipynb',
+    'grade.ipynb',
+    "stripped.ipynb: it's the course's solution. The notebook to hand in is in exercises/",
+    'title.ipynb',
+  ]);
+  assert.deepEqual(warned, ['answer.ipynb', 'explanation.ipynb']);
+});
+
+test('no exercise of any release is taken for a solution', async (t) => {
+  const files = ['HEAD', FORMAT_2].flatMap((commit) =>
+    EXERCISES.map(({ file }) => [`${commit}/${file}`, committed(commit, file)]),
+  );
+  const { staged, warned } = await search(t, Object.fromEntries(files));
+  assert.deepEqual([staged.length, warned], [8, []]);
+});
+
 test('a solution that was handed in by mistake gets no points', async (t) => {
-  const solution = committed('HEAD', EXERCISES[0].solution!);
   const files = { 'ann.ipynb': solution, 'solutions/1.ipynb': solution };
   const { rows } = await search(t, files);
   assert.equal(rows.length, 2);

@@ -4,7 +4,7 @@ import type { Found } from './find-submissions';
 import { type Grade, gradeSubmission, preparePostgres } from './notebook';
 
 /** A line of `--json`. */
-export type Row = { notebook: string } & (Grade | { error: string });
+export type Row = { notebook: string; warning?: string } & (Grade | { error: string });
 
 export interface Listeners<Result> {
   /** Called as soon as a result is there. */
@@ -19,7 +19,11 @@ export function gradeClass(found: Found[], jobs: number, listeners: Listeners<Ro
   const tasks = found.map((each) => async (): Promise<Row> => {
     if ('error' in each) return each;
     try {
-      return { notebook: each.notebook, ...(await gradeSubmission(each, { prepare })) };
+      return {
+        notebook: each.notebook,
+        ...(await gradeSubmission(each, { prepare })),
+        warning: each.warning,
+      };
     } catch (error) {
       return { notebook: each.notebook, error: (error as Error).message };
     }

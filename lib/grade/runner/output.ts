@@ -11,7 +11,9 @@ export function csvHeader(ids: string[]): string {
 export function csvRow(row: Row, ids: string[]): string {
   if ('error' in row) return csvLine([row.notebook, '', '', ...ids.map(() => ''), row.error]);
   const results = ids.map((id) => row.questions.find((each) => each.id === id)?.result ?? '');
-  return csvLine([row.notebook, row.points, row.of, ...results, '']);
+  // It shares the column of errors, so that the columns stay those of the first release.
+  const warning = row.warning ? `Warning: ${row.warning}` : '';
+  return csvLine([row.notebook, row.points, row.of, ...results, warning]);
 }
 
 export function jsonRow(row: Row): string {

@@ -8,11 +8,11 @@ import { enforce, LIMITS, megabytes } from './limits';
 import {
   formatOf,
   type Notebook,
-  type NotebookCell,
   parseNotebook,
   refuseNewerFormat,
   sourceOf,
 } from './read-notebook';
+import { hasSolutionCells, isSolution } from './solutions';
 import { createWorkspace, withCourseImport } from './workspace';
 
 /** A notebook that's ready to be graded. Its cells wait on disk, so a class of any size fits in memory. */
@@ -20,10 +20,8 @@ export interface Submission {
   exercises: ManifestEntry[];
   /** Where its relative imports start. */
   directory: string;
-  /** It has the title of one of the course's solutions. */
   isSolution: boolean;
-  /** It's outside `solutions/`, but has a title or a cell that only solutions have. */
-  isCopiedSolution: boolean;
+  hasSolutionCells: boolean;
 }
 
 export class NotAnExerciseError extends Error {
@@ -57,10 +55,12 @@ export async function stage(file: FileEntry, label: string, scratch: string): Pr
     code.map(({ source }) => source),
   );
   await writeFile(path.join(directory, CELLS_FILE), JSON.stringify(cells));
-  const isSolution = /^# Solution \d+ · /.test(cells[0].source);
-  const isCopiedSolution =
-    (isSolution || notebook.cells.some(isSolutionOnly)) && file.parent().name !== 'solutions';
-  return { exercises, directory, isSolution, isCopiedSolution };
+  return {
+    exercises,
+    directory,
+    isSolution: isSolution(notebook),
+    hasSolutionCells: hasSolutionCells(notebook),
+  };
 }
 
 export async function cellsOf({ directory }: Submission): Promise<Cell[]> {
@@ -73,6 +73,12 @@ export function isOfFormat1(file: FileEntry): Promise<boolean> {
     .catch(() => false);
 }
 
+export function isFromSolutions(file: FileEntry): Promise<boolean> {
+  return readNotebook(file)
+    .then(hasSolutionCells)
+    .catch(() => false);
+}
+
 const CELLS_FILE = '../.cells';
 
 async function readNotebook(file: FileEntry): Promise<Notebook> {
@@ -80,11 +86,6 @@ async function readNotebook(file: FileEntry): Promise<Notebook> {
   const bytes = await file.read();
   enforce('its number of JSON objects', countObjects(bytes), LIMITS.jsonObjects);
   return parseNotebook(bytes);
-}
-
-/** In format 2, a solution has its exercise's title, so only this tag tells them apart. */
-function isSolutionOnly({ metadata }: NotebookCell): boolean {
-  return Array.isArray(metadata?.tags) && metadata.tags.includes('solution-only');
 }
 
 function enforceCodeLimits(cells: Cell[]): void {
