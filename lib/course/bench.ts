@@ -14,7 +14,7 @@ const BENCHMARKS = new Map([
 ]);
 
 function main(args: string[]): void {
-  const named = args.find((arg, i) => !arg.startsWith('-') && args[i - 1] !== '--rounds');
+  const named = args.find((arg) => BENCHMARKS.has(arg)) ?? args.find((arg) => /^[a-z]/i.test(arg));
   if (!named && args.includes('--help')) return console.log(HELP);
   const name = named ?? 'kernel';
   if (name === 'explore' || name === 'importer' || args.includes('--long')) {

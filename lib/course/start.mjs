@@ -31,6 +31,11 @@ function optionsForFolder(name) {
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new Error(`--folder names ${folder}, which isn't a directory.`);
   }
+  if (!['lib', '../lib'].some((lib) => existsSync(join(folder, lib, 'index.ts')))) {
+    console.error(
+      `Notebooks directly in ${folder} can't import '../lib'. To run them, copy that directory into ${resolve('.')}.`,
+    );
+  }
   const isCourse = existsSync(join(folder, 'notebooks/00-start-here.ipynb'));
   return [`--ServerApp.root_dir=${folder}`, ...(isCourse ? [] : ['--LabApp.default_url=/lab'])];
 }

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { Directory, notebookOf, textOf } from './scratch';
@@ -98,4 +100,43 @@ test('each command knows --help, and names what is wrong with its arguments', (t
   assert.match(error('start', '--folder=nowhere'), /nowhere, which isn't a directory/);
   assert.match(error('legacy', 'grade'), /no git history.*--from URL/);
   assert.match(error('update/main'), /^Run this in your course's directory/);
+});
+
+test('SIGTERM to npm reaches the command, and not only the shell between them', async (t) => {
+  const course = Directory.scratch(t).copy('package.json');
+  const { scripts } = JSON.parse(course.read('package.json'));
+  const waiting = `
+    process.on('SIGTERM', () => process.exit(42));
+    process.stdin.resume();
+    console.log('ready');`;
+  for (const name of Object.keys(scripts).filter((each) => each !== 'prepare')) {
+    course.write({ [/\S+\.mjs/.exec(scripts[name])![0]]: waiting });
+    const npm = spawn('npm', ['run', '--silent', name], { cwd: course.path, env: course.env });
+    await once(npm.stdout, 'data');
+    npm.kill();
+    assert.deepEqual(await once(npm, 'exit'), [42, null], name);
+  }
+});
+
+test("start --folder says so if its notebooks won't find the library", (t) => {
+  const scratch = Directory.scratch(t).write({
+    'bin/python': '#!/bin/sh',
+    'course/lib/index.ts': '',
+    'course/mine/a.ipynb': '',
+    'outside/a.ipynb': '',
+  });
+  scratch.sh('chmod +x bin/python');
+  scratch.env.PATH = `${scratch.path}/bin:${scratch.env.PATH}`;
+  const said = (folder: string) =>
+    scratch.attempt('node', script('start'), '--folder', folder, '--version').stderr;
+  assert.deepEqual([said('course'), said('course/mine')], ['', '']);
+  assert.match(said('outside'), /can't import '..\/lib'/);
+});
+
+test("bench doesn't take an option's value for the name of a benchmark", () => {
+  const bench = (...args: string[]) =>
+    new Directory('.').attempt('node', 'lib/dist/course/bench.js', ...args);
+  assert.match(bench('--runds', '1', 'race').stderr, /Unknown option '--runds'/);
+  assert.match(bench('--only', 'time', 'grade', '--help').stdout, /--notebooks/);
+  assert.match(bench('--rounds=1', 'grad').stderr, /no benchmark "grad"/);
 });
