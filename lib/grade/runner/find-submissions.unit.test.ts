@@ -47,6 +47,16 @@ function declaring(zip: Buffer, ...sizes: number[]) {
   return zip;
 }
 
+/** Only the end of a ZIP64 archive, which declares the number of entries. */
+function zipEnding(entries: number) {
+  const record = Buffer.alloc(56);
+  record.write('PK\x06\x06');
+  record.writeUInt32LE(entries, 32);
+  const locator = Buffer.alloc(20);
+  locator.write('PK\x06\x07');
+  return Buffer.concat([record, locator, zipOf({})]);
+}
+
 test('everything in a folder gets a row, or is named as left out', async (t) => {
   const { rows, leftOut } = await search(t, {
     'BO.IPYNB': answers,
@@ -251,6 +261,11 @@ test('too much code, JSON or nesting, and an encrypted zip, are refused', async 
   });
   const reasons = [/size of its code/, /JSON objects/, /directories is 31/, /password|encrypted/];
   for (const [i, reason] of reasons.entries()) assert.match(rows[i], reason);
+});
+
+test('a zip with too many entries is refused before any is read', async (t) => {
+  const { rows } = await search(t, { 'a.zip': zipEnding(200_001) });
+  assert.deepEqual(rows, ['a.zip: its number of entries is 200,001, and the limit is 200,000']);
 });
 
 test('a notebook that imports too much is refused', async (t) => {
