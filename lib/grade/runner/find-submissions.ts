@@ -1,4 +1,3 @@
-import difference from 'lodash/difference';
 import sortBy from 'lodash/sortBy';
 import { basename, dirname, join } from 'node:path';
 import { manifest } from '../../manifest';
@@ -56,7 +55,7 @@ interface Position {
   inCourse: boolean;
   /** The user has asked for the solutions of the course that grades. */
   inOurSolutions: boolean;
-  /** 0 for what the user has named, which is never left out because of its name. */
+  /** 0 for what the user has named, which is taken for a submission unless it's code. */
   depth: number;
   zipDepth: number;
   allowance?: Allowance;
@@ -70,6 +69,7 @@ const COURSE_MATERIAL = /^(lib|data|\..*)$/;
 const CODE = /\.([cm]?[jt]s|sql)$/i;
 const LESSONS = manifest.filter(({ kind }) => kind === 'lesson').map(({ file }) => basename(file));
 
+const SOLUTIONS = "the course's solutions";
 const LEFT_OUT_BY_NAME: [RegExp, string][] = [
   [/^(__MACOSX$|\._)/, 'metadata that macOS adds'],
   [/^\.(ipynb_checkpoints|virtual_documents)$/, "JupyterLab's own copies"],
@@ -106,14 +106,16 @@ class Search {
     const inCourse = isClone || ['exercises', 'notebooks'].includes(directory.name);
     const solutions =
       at.inCourse && directory.name === 'solutions' ? await solutionsIn(entries) : [];
-    if (solutions.length > 0) this.leaveOut(at, "the course's solutions");
-    for (const entry of difference(entries, solutions)) {
+    if (solutions.length > 0 && solutions.length === entries.length)
+      return this.leaveOut(at, SOLUTIONS);
+    for (const entry of entries) {
       const label = at.label === '.' ? entry.name : `${at.label}/${entry.name}`;
       const position = { ...at, label, inCourse, depth: at.depth + 1 };
       const isLesson =
         at.inCourse && directory.name === 'notebooks' && LESSONS.includes(entry.name);
       if (isLesson || (isClone && COURSE_MATERIAL.test(entry.name))) continue;
-      await this.visit(entry, position);
+      if (solutions.includes(entry)) this.leaveOut(position, SOLUTIONS);
+      else await this.visit(entry, position);
     }
     const isAccountedFor = !isClone && (at.inCourse || this.leftOut.length > leftOutBefore);
     if (this.found.length === foundBefore && !isAccountedFor)
@@ -130,10 +132,9 @@ class Search {
   }
 
   private async visitFile(file: FileEntry, at: Position): Promise<void> {
-    if (at.depth > 0 && !(await isNotebook(file))) {
-      const reason = CODE.test(file.name)
-        ? 'code, which counts if a notebook imports it'
-        : 'not a notebook';
+    const isCode = CODE.test(file.name);
+    if ((at.depth > 0 || isCode) && !(await isNotebook(file))) {
+      const reason = isCode ? 'code, which counts if a notebook imports it' : 'not a notebook';
       if (!at.inCourse) this.leaveOut(at, reason);
       return;
     }

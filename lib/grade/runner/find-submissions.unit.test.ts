@@ -126,7 +126,7 @@ test("a student's own work is found among the solutions and the lessons", async 
     'bo/notebooks/01-my-answers.ipynb',
     'bo/solutions/mine.ipynb',
   ]);
-  assert.deepEqual(leftOut, ["bo/solutions: the course's solutions"]);
+  assert.deepEqual(leftOut, ["bo/solutions/1.ipynb: the course's solutions"]);
 });
 
 test("a solution's answers and explanations give it away, but its title and grade don't", async (t) => {
@@ -201,6 +201,17 @@ test("in Canvas's and Moodle's zips, each notebook gets its own student's helper
     readFileSync(path.join(directory, 'helper.ts'), 'utf8'),
   );
   assert.deepEqual(helpers, ['ann', 'bo', 'cy', 'di', 'eve']);
+});
+
+test('code that a shell glob names gets no row, as in its folder', async (t) => {
+  const file = path.join(directoryWith(t, { 'helper.ts': 'export {};' }), 'helper.ts');
+  assert.deepEqual(
+    await findSubmissions([{ path: file, label: 'helper.ts' }], directoryWith(t, {})),
+    {
+      found: [],
+      leftOut: [{ label: 'helper.ts', reason: 'code, which counts if a notebook imports it' }],
+    },
+  );
 });
 
 test('no name in a zip, and no import, leads out of the workspace', async (t) => {
