@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { launchBrowser } from '../../test/needs';
 import { copyShippedCourse } from './scratch';
+import { untilListening } from './terminal';
 
 declare const window: any; // in the page
 
@@ -28,6 +29,7 @@ export class JupyterLab {
     // So high that JupyterLab draws all cells of a notebook.
     this.page = await this.browser.newPage({ viewport: { width: 1280, height: 14_000 } });
     this.page.setDefaultTimeout(PATIENCE_MS);
+    await untilListening(address);
     await this.page.goto(address);
     await this.page.waitForFunction(() => window.jupyterapp?.restored);
     await this.page.evaluate(() => window.jupyterapp.restored);

@@ -14,6 +14,7 @@ export async function withJupyterLab(
   const started = start(course, ['run', script, '--', ...args, '--no-browser']);
   try {
     const [, origin, token] = await started.prints(/(http:\/\/127\.0\.0\.1:\d+)\S*token=(\w+)\s/);
+    await untilListening(origin);
     await use(async (path, request) => {
       const headers = { authorization: `token ${token}` };
       return (await fetch(`${origin}/api/${path}`, { headers, ...request })).text();
@@ -54,4 +55,17 @@ export function scores(output: string): string[] {
     .split('\n')
     .map((line) => JSON.parse(line));
   return grades.map(({ points, of }) => `${points}/${of}`);
+}
+
+/** Jupyter prints its address a few milliseconds before it binds the port. */
+export async function untilListening(address: string) {
+  const signal = AbortSignal.timeout(60_000);
+  for (;;) {
+    try {
+      await (await fetch(new URL('/api', address), { signal })).text();
+      return;
+    } catch (error: any) {
+      if (error.cause?.code !== 'ECONNREFUSED') throw error;
+    }
+  }
 }
