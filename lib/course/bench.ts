@@ -14,6 +14,7 @@ const BENCHMARKS = new Map([
 ]);
 
 function main(args: string[]): void {
+  // A known name comes first, since another word may be an option's value.
   const named = args.find((arg) => BENCHMARKS.has(arg)) ?? args.find((arg) => /^[a-z]/i.test(arg));
   if (!named && args.includes('--help')) return console.log(HELP);
   const name = named ?? 'kernel';

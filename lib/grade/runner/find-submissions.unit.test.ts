@@ -154,7 +154,25 @@ test("a solution's answers and explanations give it away, but its title and grad
   assert.deepEqual(warned, ['answer.ipynb', 'explanation.ipynb']);
 });
 
-test('no exercise of any release is taken for a solution', async (t) => {
+test('every solution is recognised without its metadata', async (t) => {
+  for (const commit of ['HEAD', FORMAT_2]) {
+    for (const exercise of EXERCISES) {
+      const { cells } = parseNotebook(committed(commit, exercise.solution!));
+      const stripped = JSON.stringify({ cells: cells.map((cell) => ({ ...cell, metadata: {} })) });
+      const { leftOut } = await search(t, {
+        'exercises/a.ipynb': answers,
+        'solutions/a.ipynb': stripped,
+      });
+      assert.deepEqual(
+        leftOut,
+        ["solutions: the course's solutions"],
+        `${commit} ${exercise.number}`,
+      );
+    }
+  }
+});
+
+test('no exercise of format 2 or 3 is taken for a solution', async (t) => {
   const files = ['HEAD', FORMAT_2].flatMap((commit) =>
     EXERCISES.map(({ file }) => [`${commit}/${file}`, committed(commit, file)]),
   );

@@ -31,6 +31,7 @@ export function gradeNotebook(file: string): Promise<Grade> {
   return gradeUnlessAborted(file);
 }
 
+/** Separate from `gradeNotebook`, to which `map` would pass an index as the signal. */
 export async function gradeUnlessAborted(file: string, signal?: AbortSignal): Promise<Grade> {
   const entry = entryAt(path.resolve(file));
   if (entry.kind === 'unreadable') throw new Error(entry.reason);

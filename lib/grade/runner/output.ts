@@ -11,7 +11,7 @@ export function csvHeader(ids: string[]): string {
 export function csvRow(row: Row, ids: string[]): string {
   if ('error' in row) return csvLine([row.notebook, '', '', ...ids.map(() => ''), row.error]);
   const results = ids.map((id) => row.questions.find((each) => each.id === id)?.result ?? '');
-  // It shares the column of errors, so that the columns stay those of the first release.
+  // A warning goes in the error column, so that the columns match the first release's.
   const warning = row.warning ? `Warning: ${row.warning}` : '';
   return csvLine([row.notebook, row.points, row.of, ...results, warning]);
 }
