@@ -56,6 +56,7 @@ function createAnalysis(sql: string): Analysis {
   if (leavesTransactionOpen === undefined && statements.some(({ type }) => mayCommit(type))) {
     committed.include(effects);
   }
+  if (effects.has('writes') && looksLikeRead(sql)) effects.add('reads');
   const mayHaveKeyword = effects.hasTimeKeyword || effects.has('isOpaque');
   const firstWord = tokensOf(sql).find(({ text }) => /^\w+$/.test(text));
   return {
@@ -72,6 +73,19 @@ function createAnalysis(sql: string): Analysis {
       /^(BEGIN|START)$/i.test(firstWord!.text),
     committed,
   };
+}
+
+/**
+ * Earlier releases gave a write a separate commit step if its text looked as if it read something,
+ * as `SET n = extract(epoch FROM now())` does. The step is harmless, and saved orderings include it.
+ */
+function looksLikeRead(sql: string): boolean {
+  let isAfterSet = false;
+  return tokensOf(sql).some(({ text }) => {
+    const word = text.toUpperCase();
+    if (word === 'SET' || word === ';') isAfterSet = word === 'SET';
+    return word === 'SELECT' || word === 'USING' || (isAfterSet && word === 'FROM');
+  });
 }
 
 function mayCommit(type: string): boolean {

@@ -21,7 +21,7 @@ test('names, strings and comments do not change what a query reads and writes', 
     'DELETE FROM t USING u': true,
     'MERGE INTO t USING u ON true WHEN MATCHED THEN DELETE': true,
     'DO $$ BEGIN UPDATE t SET n = 1; IF NOT FOUND THEN INSERT INTO t VALUES (1); END IF; END $$': true,
-    'UPDATE t SET n = extract(epoch FROM at) /* /* */ SELECT */': false,
+    'UPDATE t SET n = 1 /* /* */ SELECT FROM u */': false,
     'INSERT INTO t VALUES ($$SELECT$$) ON CONFLICT (id) DO UPDATE SET n = 1': false,
     'CREATE FUNCTION f() RETURNS void LANGUAGE sql AS $$ INSERT INTO t SELECT FROM u $$': false,
   };
@@ -29,6 +29,21 @@ test('names, strings and comments do not change what a query reads and writes', 
     const { effects } = analyse(sql);
     assert.equal(readsAndWrites(effects) && !effects.has('controlsTransaction'), expected, sql);
   }
+});
+
+test('a write that had a commit step in ff20d2e still has one, so saved orderings replay', () => {
+  for (const sql of [
+    'UPDATE t SET n = extract(epoch FROM now())',
+    'UPDATE t SET n = 1 WHERE owner IS DISTINCT FROM $1',
+    'INSERT INTO t VALUES (1) ON CONFLICT (id) DO UPDATE SET s = substring(t.s from 2)',
+    'UPDATE t SET n = 1 FROM unnest($1::int[]) AS ids (id) WHERE t.id = ids.id',
+    'DELETE FROM t USING unnest($1::int[]) AS ids (id) WHERE t.id = ids.id',
+    'INSERT INTO t SELECT 1',
+    'INSERT INTO t VALUES (1); SELECT 1',
+  ]) {
+    assert.ok(readsAndWrites(analyse(sql).effects), sql);
+  }
+  assert.ok(!readsAndWrites(analyse('SET LOCAL x.y = 1; DELETE FROM t').effects));
 });
 
 test('only an expression reads the clock, and only a statement sets a timeout', () => {
