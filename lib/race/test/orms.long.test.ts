@@ -79,6 +79,16 @@ test('with the default faults, a correct Prisma transaction fails with advice th
   assert.equal(runVariant('prisma', inTransaction).status, 0);
 });
 
+test('an injected fault that Prisma has wrapped in its own error is not reported as a bug', () => {
+  const { status, output } = runVariant(
+    'prisma',
+    [/faults: \{ slow: 0 \},/, 'faults: { slow: 0, lost: 1 },'],
+    [/=== 120/, '<= 120'],
+    [/test\('reading and then[^]*?\n\}\);/, ''],
+  );
+  assert.equal(status, 0, output);
+});
+
 test('with the default faults, a correct Sequelize transaction fails with advice', () => {
   const onlyFixed: [RegExp, string] = [/const \{ counterexample \}.*\n.*\n/, ''];
   assert.match(runVariant('sequelize', onlyFixed, DEFAULT_FAULTS).output, ADVICE);
