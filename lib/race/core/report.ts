@@ -125,7 +125,8 @@ function tally(result: RaceResult): string {
 
 function passVerdicts(result: RaceResult): Verdict[] {
   const { properties, orderings, exhausted, replayed } = result;
-  const all = orderings === 1 ? 'the only ordering' : `all ${count(orderings, 'ordering')}`;
+  const few: Record<number, string> = { 1: 'the only ordering', 2: 'both orderings' };
+  const all = few[orderings] ?? `all ${count(orderings, 'ordering')}`;
   const bound = exhausted ? '' : ` ${withUpTo(result)}`;
   const scope = replayed ? 'the replayed ordering' : all + bound;
   const held = (name: string, when: string): Verdict => {
