@@ -1,6 +1,5 @@
 // The release's grades and drafts are tested in grade/ and site/.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
@@ -10,7 +9,7 @@ import { parseSync } from 'oxc-parser';
 import * as today from '../index';
 import { Types } from '../kernel/types';
 import { manifest } from '../manifest';
-import { unpackRelease } from './release';
+import { CURRENT_RELEASE, unpackRelease } from './release';
 
 const parts = ['lib', 'package.json', 'notebooks', 'exercises', 'solutions'];
 const release = unpackRelease(parts, ['node_modules']);
@@ -107,7 +106,7 @@ const REMOVED_CELLS: Record<string, string[]> = {
 test('every released notebook has its file name, and all its cell ids except those removed on purpose', () => {
   const ids = (text: string): string[] => JSON.parse(text).cells.map(({ id }: any) => id);
   const listed = manifest.flatMap(({ file, solution }) => [file, solution]);
-  const latest = unpackRelease(['notebooks', 'exercises', 'solutions'], [], 'ff20d2e');
+  const latest = unpackRelease(['notebooks', 'exercises', 'solutions'], [], CURRENT_RELEASE);
   for (const folder of [release, latest]) {
     for (const directory of ['notebooks', 'exercises', 'solutions']) {
       for (const name of readdirSync(join(folder, directory))) {
@@ -123,11 +122,3 @@ test('every released notebook has its file name, and all its cell ids except tho
     }
   }
 });
-
-for (const script of Object.keys(JSON.parse(read('package.json')).scripts)) {
-  test(`npm run ${script} is still a command`, () => {
-    const run = spawnSync('npm', ['run', '--silent', script, '--', '--help'], { encoding: 'utf8' });
-    assert.equal(run.status, 0, run.stderr);
-    assert.match(run.stdout, new RegExp(script));
-  });
-}

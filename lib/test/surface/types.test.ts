@@ -1,0 +1,27 @@
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { test } from 'node:test';
+import { compileRelease, CURRENT_RELEASE, PREVIOUS_RELEASE } from '../release';
+import { compareTypes } from './compare-types';
+
+/** The public modules are browser.ts, page.ts, and the index.ts of lib and of each directory. */
+function changesSince(commit: string): string[] {
+  const dist = join(compileRelease(commit), 'lib/dist');
+  const modules = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /^((\w+\/)*index|browser|page)\.d\.ts$/.test(file),
+  );
+  assert.ok(modules.includes('index.d.ts'));
+  for (const file of modules) assert.ok(existsSync(`lib/dist/${file}`), `lib/${file} is gone.`);
+  return compareTypes(modules.map((file) => [join(dist, file), resolve('lib/dist', file)]));
+}
+
+test('every name and type of the current release is unchanged, apart from additions', () => {
+  assert.deepEqual(changesSince(CURRENT_RELEASE), []);
+});
+
+if (process.env.LEASE_LAB_TEST_ALL) {
+  test('the only change of a type since the previous release is the documented one', () => {
+    assert.deepEqual(changesSince(PREVIOUS_RELEASE), ['World.always has become optional.']);
+  });
+}
