@@ -8,7 +8,7 @@ import {
   playToEnd,
   summarizeAccount,
 } from '../sim/account-summary';
-import { ModelError } from '../sim/world';
+import { ModelError } from '../explore/world';
 import { replayJson, summaryJson } from './explore-json';
 import {
   type ExploreOptions,

@@ -1,7 +1,7 @@
 import countBy from 'lodash/countBy';
-import { checkWorld, type Exploration, type PropertyResult } from '../sim/explore';
+import { checkWorld, type Exploration, type PropertyResult } from '../explore/explore';
 import type { Trace } from '../sim/trace';
-import { type Letters, mustHold, type World } from '../sim/world';
+import { type Letters, mustHold, type World } from '../explore/world';
 import { modelTimeline, stateTable } from './model-run';
 import { bold, letters, paragraph, quiet, type Shown, stack } from './shown';
 import { timeline } from './timeline';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accountWorld } from '../sim/account';
-import type { World } from '../sim/world';
+import type { World } from '../explore/world';
 import { explore } from './explore';
 
 const race: World<{ holders: Set<string>; reads: Map<string, number> }> = {

@@ -1,6 +1,6 @@
 // Shows one run of a model: as a sequence diagram if the model labels its steps, and otherwise as a table.
 import type { TraceRow } from '../sim/trace';
-import { ModelError, type StepLabel, type World } from '../sim/world';
+import { ModelError, type StepLabel, type World } from '../explore/world';
 import { columnsOf, tableOf } from './data-table';
 import { bold, escape, letters, quiet, type Shown } from './shown';
 import { timeline } from './timeline';

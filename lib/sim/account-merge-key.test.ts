@@ -4,10 +4,10 @@ import { accountWorld } from './account';
 import { accountMergeKey } from './account-merge-key';
 import { AccountRun } from './account-run';
 import { summarizeAccount } from './account-summary';
-import { countByListing, countByMerging } from './explore';
-import { orderings } from './orderings';
+import { countByListing, countByMerging } from '../explore/explore';
+import { orderings } from '../explore/orderings';
 import type { Step } from './trace';
-import type { Letters } from './world';
+import type { Letters } from '../explore/world';
 
 const RULES = (['NONE', 'WRITES_ONLY', 'READS_AND_WRITES', 'VERSION'] as const).flatMap((storage) =>
   (['start-over', 'continue'] as const).map((convention) => ({ storage, convention })),

@@ -1,6 +1,6 @@
 import type { AccountRun } from './account-run';
 import { ProtectedAccount } from './storage';
-import type { Letters } from './world';
+import type { Letters } from '../explore/world';
 
 /**
  * Equal for two runs that can go on in the same ways, as far as lost updates are concerned. It makes counting millions of

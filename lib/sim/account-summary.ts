@@ -1,9 +1,9 @@
 import { accountMergeKey, futureKey } from './account-merge-key';
 import { AccountRun } from './account-run';
-import { type Fold, foldOrderings, lengthOf } from './orderings';
+import { type Fold, foldOrderings, lengthOf } from '../explore/orderings';
 import type { Fencing } from './storage';
 import type { Convention, LockOrStorage, TraceRow } from './trace';
-import { type Letters, ModelError } from './world';
+import { type Letters, ModelError } from '../explore/world';
 
 export interface AccountSetting {
   storage: Fencing;

@@ -1,6 +1,6 @@
 import { AccountRun } from './account-run';
 import type { AccountOptions, LockOrStorage, Step, Trace } from './trace';
-import type { Letters, World, WorldProperties } from './world';
+import type { Letters, World, WorldProperties } from '../explore/world';
 
 /**
  * Tells a run step by step. Two clients share an account that holds 100: A adds 50, B adds 10.

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AccountStory, accountWorld, runOrdering } from './account';
 import { accountMergeKey } from './account-merge-key';
-import { checkWorld, countByListing, countByMerging } from './explore';
-import { orderings } from './orderings';
+import { checkWorld, countByListing, countByMerging } from '../explore/explore';
+import { orderings } from '../explore/orderings';
 import { scenario, scenario5 } from './scenarios';
 import { type Fencing, ProtectedAccount } from './storage';
 

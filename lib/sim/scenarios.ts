@@ -1,5 +1,5 @@
 import { accountWorld, runOrdering } from './account';
-import { orderings } from './orderings';
+import { orderings } from '../explore/orderings';
 import type { Fencing } from './storage';
 import type { AccountOptions, Convention, Trace } from './trace';
 

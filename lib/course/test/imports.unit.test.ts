@@ -5,17 +5,18 @@ import { test } from 'node:test';
 
 /** The directories of lib, and the others that each may import. */
 const allowed: Record<string, string[]> = {
-  sim: [],
+  explore: [],
+  sim: ['explore'],
   kernel: [],
-  race: ['sim'],
+  race: [],
   real: ['sim'],
-  show: ['race', 'sim'],
-  grade: ['kernel', 'race', 'real', 'show', 'sim'],
-  site: ['grade', 'kernel', 'race', 'real', 'show', 'sim'],
-  course: ['grade', 'kernel', 'race', 'real', 'show', 'sim', 'site'],
+  show: ['explore', 'race', 'sim'],
+  grade: ['explore', 'kernel', 'race', 'real', 'show', 'sim'],
+  site: ['explore', 'grade', 'kernel', 'race', 'real', 'show', 'sim'],
+  course: ['explore', 'grade', 'kernel', 'race', 'real', 'show', 'sim', 'site'],
 };
 /** These also import none of the files at the top of lib, which lead to everything. */
-const selfContained = ['sim', 'kernel', 'race', 'real', 'show'];
+const selfContained = ['explore', 'sim', 'kernel', 'race', 'real', 'show'];
 
 const imports = readdirSync('lib', { recursive: true, encoding: 'utf8' })
   .filter((file) => /\/.*\.(ts|mjs)$/.test(file) && !file.startsWith('dist/'))
@@ -37,9 +38,10 @@ test('imports go one way', () => {
   assert.deepEqual(wrong, []);
 });
 
-test('sim and show run in a browser: they import no module of Node', () => {
+test('explore, sim and show run in a browser: they import no module of Node', () => {
   const wrong = imports.filter(
-    ({ from, specifier }) => ['sim', 'show'].includes(from) && specifier.startsWith('node:'),
+    ({ from, specifier }) =>
+      ['explore', 'sim', 'show'].includes(from) && specifier.startsWith('node:'),
   );
   assert.deepEqual(wrong, []);
 });

@@ -1,6 +1,6 @@
 import mapValues from 'lodash/mapValues';
 import { modelTimeline } from '../../show/model-run';
-import type { StepLabel, World } from '../../sim/world';
+import type { StepLabel, World } from '../../explore/world';
 import { failed, passed, type Verdict } from '../checks/question';
 import { field, oneOf, readOrdering } from '../checks/spelling';
 

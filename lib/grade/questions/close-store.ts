@@ -2,7 +2,7 @@ import isEqual from 'lodash/isEqual';
 import minBy from 'lodash/minBy';
 import type { Shop } from '../../real/importer/shop';
 import { dataTable } from '../../show/data-table';
-import { orderings } from '../../sim/orderings';
+import { orderings } from '../../explore/orderings';
 import type { Statement } from '../checks/on-postgres';
 import { failed, passed, type Verdict } from '../checks/question';
 

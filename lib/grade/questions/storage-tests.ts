@@ -1,7 +1,7 @@
 import { runOrdering } from '../../sim/account';
 import { AccountRun } from '../../sim/account-run';
 import type { Trace } from '../../sim/trace';
-import type { World } from '../../sim/world';
+import type { World } from '../../explore/world';
 import type { AccountStorage, StorageAnswer } from '../../sim/storage';
 
 export interface StorageRequest {

@@ -1,6 +1,6 @@
 import escape from 'lodash/escape';
 import { accountWorld } from '../../../sim/account';
-import { countOrderings } from '../../../sim/orderings';
+import { countOrderings } from '../../../explore/orderings';
 import type { Fencing } from '../../../sim/storage';
 import { beads } from '../draw/beads';
 import { drawRunOnPage } from '../draw/run';

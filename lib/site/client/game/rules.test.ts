@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { timeline } from '../../../show/timeline';
 import { accountWorld, runOrdering } from '../../../sim/account';
-import { countOrderings, orderings } from '../../../sim/orderings';
+import { countOrderings, orderings } from '../../../explore/orderings';
 import {
   type Game,
   isOver,

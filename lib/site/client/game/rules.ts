@@ -4,8 +4,8 @@ import sumBy from 'lodash/sumBy';
 import { accountMergeKey } from '../../../sim/account-merge-key';
 import { accountWorld, runOrdering } from '../../../sim/account';
 import { AccountRun } from '../../../sim/account-run';
-import { countByMerging } from '../../../sim/explore';
-import { lettersLeft } from '../../../sim/orderings';
+import { countByMerging } from '../../../explore/explore';
+import { lettersLeft } from '../../../explore/orderings';
 import type { LockOrStorage, Step, Trace, TraceRow } from '../../../sim/trace';
 import type { Fencing } from '../../../sim/storage';
 
