@@ -22,7 +22,7 @@ def prepare_programs(notebooks: str) -> dict[str, str]:
     programs = [program for program, signs in SIGNS.items() if any(sign in notebooks for sign in signs)]
     if not programs:
         return {}
-    answer = subprocess.check_output(["node", "lib/dist/course/offline.js", "--json", *programs])
+    answer = subprocess.check_output(["node", "lib/dist/course/commands/offline.js", "--json", *programs])
     os.environ["LEASE_LAB_OFFLINE"] = "1"  # a second attempt would print its progress into a cell's output
     missing: dict[str, str] = json.loads(answer)["missing"]
     return missing

@@ -25,9 +25,9 @@ process.on('SIGINT', () => child || process.exit(130)); // Ctrl-C reaches the ch
 
 check();
 // Only now, since they may not load on an old Node or in the middle of an update.
-const { ifSourcesChanged, linkTsc, removeStaleOutput, TSC } = await import('./compiler.mjs');
-const { writeKernelspecs } = await import('./kernelspecs.mjs');
-const { acquireLock } = await import('./lock.mjs');
+const { ifSourcesChanged, linkTsc, removeStaleOutput, TSC } = await import('./setup/compiler.mjs');
+const { writeKernelspecs } = await import('./setup/kernelspecs.mjs');
+const { acquireLock } = await import('./setup/lock.mjs');
 const { keepOriginal } = await import('./update/original.mjs');
 const release = await acquireLock('.lease-lab/set-up', () => {
   // With everything installed, the wait is too short to mention.
@@ -86,7 +86,7 @@ async function setUpPython() {
     await run(findPython(), ['-m', 'venv', '--clear', '.venv']);
     await run(python, ['-m', 'pip', 'install', '--quiet', '--disable-pip-version-check', 'uv']);
   }
-  const requirements = 'lib/course/requirements.txt';
+  const requirements = 'lib/course/setup/requirements.txt';
   if (!isCopy(installedRequirements, requirements)) {
     rmSync(installedRequirements, { force: true });
     // So that .venv/bin/jupyter still runs when the course has moved.

@@ -43,7 +43,9 @@ for (const [way, commands] of Object.entries(ways)) {
       mine.sh('git diff --name-only @{upstream}'),
       exercises.map(({ file }) => `${file}\n`).join(''),
     );
-    assertFullMarks(mine.run('node', resolve('lib/dist/course/grade.js'), '--json', 'exercises'));
+    assertFullMarks(
+      mine.run('node', resolve('lib/dist/course/commands/grade.js'), '--json', 'exercises'),
+    );
   });
 }
 

@@ -23,7 +23,7 @@ export class JupyterLab {
     copyShippedCourse(this.folder);
     for (const part of ['node_modules', 'lib/dist'])
       symlinkSync(resolve(part), join(this.folder, part));
-    execFileSync(process.execPath, ['lib/dist/site/build/main.js', '--game']);
+    execFileSync(process.execPath, ['lib/dist/course/commands/site.js', '--game']);
     const address = await this.startServer();
     this.browser = await launchBrowser();
     // So high that JupyterLab draws all cells of a notebook.

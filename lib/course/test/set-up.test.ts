@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { Directory, notebookOf, textOf } from './scratch';
 
-const script = (name: string) => resolve(`lib/course/${name}.mjs`);
+const script = (name: string) =>
+  ['.', 'commands', 'setup']
+    .map((directory) => resolve('lib/course', directory, `${name}.mjs`))
+    .find(existsSync)!;
 const call = (directory: Directory, name: string, expression: string) =>
   directory.run('node', '-p', `require(process.argv[1]).${expression}`, script(name));
 
@@ -78,7 +82,7 @@ test('doctor passes this course, and gives a bare one the fix without installing
   const bare = Directory.scratch(t).copy(
     'lib/manifest.json',
     'package-lock.json',
-    'lib/course/requirements.txt',
+    'lib/course/setup/requirements.txt',
   );
   const { status, stdout } = bare.attempt('node', script('doctor'), '--json');
   const { ok, checks } = JSON.parse(stdout);
@@ -135,7 +139,7 @@ test("start --folder says so if its notebooks won't find the library", (t) => {
 
 test("bench doesn't take an option's value for the name of a benchmark", () => {
   const bench = (...args: string[]) =>
-    new Directory('.').attempt('node', 'lib/dist/course/bench.js', ...args);
+    new Directory('.').attempt('node', 'lib/dist/course/dev/bench.js', ...args);
   assert.match(bench('--runds', '1', 'race').stderr, /Unknown option '--runds'/);
   assert.match(bench('--only', 'time', 'grade', '--help').stdout, /--notebooks/);
   assert.match(bench('--rounds=1', 'grad').stderr, /no benchmark "grad"/);

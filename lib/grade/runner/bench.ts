@@ -133,7 +133,7 @@ async function peakMegabytes(students: string[]): Promise<number> {
 
 /** Starts the command directly: npm and the set-up would only add to each start. */
 function startGrader(students: string[], jobs: number, prefix: string[] = []): ChildProcess {
-  const command = path.join(ROOT, 'lib/dist/course/grade.js');
+  const command = path.join(ROOT, 'lib/dist/course/commands/grade.js');
   const [program, ...args] = [...prefix, process.execPath, HEAP_FLAG, command];
   args.push('--json', `--jobs=${jobs}`, ...students);
   return spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });

@@ -30,7 +30,7 @@ function scratchCourse(t: TestContext) {
   const top = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'programs-')));
   t.after(() => fs.rmSync(top, { recursive: true }));
   let course = join(top, 'my course');
-  const command = ['dist/course/offline.js', 'dist/course/linters.js'];
+  const command = ['dist/course/commands/offline.js', 'dist/course/dev/linters.js'];
   for (const path of [...command, 'dist/real', 'real/servers/install.py']) {
     fs.cpSync(join(COURSE_DIRECTORY, 'lib', path), join(course, 'lib', path), { recursive: true });
   }
@@ -51,7 +51,7 @@ function scratchCourse(t: TestContext) {
     },
     offline: (variables = {}, args = ['etcd']) =>
       new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
-        const command = [join(course, 'lib/dist/course/offline.js'), ...args];
+        const command = [join(course, 'lib/dist/course/commands/offline.js'), ...args];
         const env = { PATH: top, PYTHONPATH: top, LOG: log, ...variables };
         execFile(process.execPath, command, { env, cwd: top }, (error, stdout, stderr) =>
           resolve({ code: error?.code ?? 0, stdout, stderr }),

@@ -91,7 +91,7 @@ function declarations(): Record<string, string> {
     ...read(dirname(require.resolve('typescript-6')), /^lib\.(es|dec|webworker\.d)/, ''),
     ...read(
       join(LIB, 'dist'),
-      /^(index|browser|sim|show|grade|race|real)\b(?!.*[./]test[./])/,
+      /^(index|browser|explore|sim|show|grade|race|real)\b(?!.*[./]test[./])/,
       '/lib',
     ),
     ...read(typesOf('lodash'), /^(index\.|common)/, '/node_modules/@types/lodash'),

@@ -23,9 +23,13 @@ const answersOf = (exercise: Notebook) =>
 
 /** What `npm run grade` gives each exercise in a file. */
 function gradeInTerminal(file: string): string[] {
-  const { stdout } = spawnSync(process.execPath, ['lib/dist/course/grade.js', '--json', file], {
-    encoding: 'utf8',
-  });
+  const { stdout } = spawnSync(
+    process.execPath,
+    ['lib/dist/course/commands/grade.js', '--json', file],
+    {
+      encoding: 'utf8',
+    },
+  );
   const rows = stdout
     .trim()
     .split('\n')

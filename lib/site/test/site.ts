@@ -10,7 +10,7 @@ import { after, afterEach, before } from 'node:test';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { launchBrowser } from '../../test/needs';
 
-export const BUILD = join(__dirname, '../build/main.js');
+export const BUILD = join(__dirname, '../../course/commands/site.js');
 /** As on GitHub Pages, the site isn't at the root of its host. */
 export const BASE = '/course/';
 const PATIENCE_MS = 240_000;

@@ -11,7 +11,7 @@ export type Files = Record<string, string | Uint8Array>;
 
 export const FORMAT_1 = '3f904b6';
 export const FORMAT_2 = '11eaa0b';
-export const COMMAND = path.join(ROOT, 'lib/dist/course/grade.js');
+export const COMMAND = path.join(ROOT, 'lib/dist/course/commands/grade.js');
 
 export const git = (...args: string[]) =>
   execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' });

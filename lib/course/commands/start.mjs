@@ -18,7 +18,7 @@ await runCommand(() => {
   handOver('python', ['-m', 'jupyterlab', '--config=lib/course/jupyterlab/config.py', ...args]);
   if (args.includes('--help-all') || args.includes('--version')) return;
   // Lessons show the game, which is one of the pages. JupyterLab needn't wait for them.
-  const pages = spawn('nice', [process.execPath, 'lib/dist/site/build/main.js'], {
+  const pages = spawn('nice', [process.execPath, 'lib/dist/course/commands/site.js'], {
     stdio: 'inherit',
   });
   process.on('exit', () => pages.kill());

@@ -2,10 +2,10 @@
 import { existsSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { handOver, runCommand } from './command.mjs';
-import { readFile, STATE } from './update/files.mjs';
-import { fetchCommit, git, tryGit } from './update/git.mjs';
-import { isFormat1, parseNotebook, shortHash } from './update/notebook.mjs';
-import { resolveSource, savedSource } from './update/source.mjs';
+import { readFile, STATE } from '../update/files.mjs';
+import { fetchCommit, git, tryGit } from '../update/git.mjs';
+import { isFormat1, parseNotebook, shortHash } from '../update/notebook.mjs';
+import { resolveSource, savedSource } from '../update/source.mjs';
 
 const COMMIT = '3f904b6c3c733da29637f3fc19e6b3a1fec377a7';
 const WORKTREE = resolve(STATE, 'legacy');

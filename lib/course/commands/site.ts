@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { OutputDirectory } from './output-directory';
-import { writeGame } from './game-page';
+import { OutputDirectory } from '../../site/build/output-directory';
+import { writeGame } from '../../site/build/game-page';
 
 const HELP = `npm run site                 writes the course as pages into lib/dist/pages
 npm run site -- <directory>  writes them there, in place of older ones
@@ -24,7 +24,7 @@ async function main(): Promise<void> {
   // Lessons in JupyterLab show the game, so it comes first, before the rest is even loaded.
   await writeGame(out);
   if (values.game) return;
-  const { writePages } = await import('./write-pages');
+  const { writePages } = await import('../../site/build/write-pages');
   await writePages(out);
   out.removeOlderFiles();
   console.log(`The course is in ${relative('.', out.path)}, as pages.`);

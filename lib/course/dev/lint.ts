@@ -20,7 +20,7 @@ const EXEMPT = [
   'lib/kernel/test/protocol.py',
   'lib/kernel/test/start.py',
 ];
-const CONFIG = 'lib/course/pyproject.toml';
+const CONFIG = 'lib/course/dev/pyproject.toml';
 
 function main(args: string[]): void {
   if (args.includes('--help')) return console.log(HELP);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { EXERCISES } from '../grade/runner/cells';
-import { committed, directoryWith, runGrade } from '../grade/runner/test/fixtures';
+import { EXERCISES } from '../../grade/runner/cells';
+import { committed, directoryWith, runGrade } from '../../grade/runner/test/fixtures';
 
 test('a class may be larger than the heap of its grader', (t) => {
   const notebook = JSON.parse(committed('HEAD', EXERCISES[0].file));

@@ -1,8 +1,8 @@
 // npm run freeze: lesson 14's frozen pod, in the terminal.
 import { isDeepStrictEqual, parseArgs } from 'node:util';
-import { type FreezeRun, runFreeze } from '../real/importer';
-import { startPostgres } from '../real/servers/postgres';
-import { timeline } from '../show/timeline';
+import { type FreezeRun, runFreeze } from '../../real/importer';
+import { startPostgres } from '../../real/servers/postgres';
+import { timeline } from '../../show/timeline';
 
 const HELP = `npm run freeze -- [--pause-at POINT] [--fence on|off] [--json]
 

@@ -1,6 +1,6 @@
 // Puts the two kernels where the Jupyter of .venv finds them, whoever starts it.
 import { join, resolve } from 'node:path';
-import { isSame, readFile, writeFile } from './update/files.mjs';
+import { isSame, readFile, writeFile } from '../update/files.mjs';
 
 export const KERNELS = '.venv/share/jupyter/kernels';
 

@@ -4,11 +4,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { runCommand } from './command.mjs';
+import { runCommand } from '../commands/command.mjs';
 import { KERNEL_NAMES, KERNELS } from './kernelspecs.mjs';
-import { isSame, readFile, STATE } from './update/files.mjs';
-import { tryGit } from './update/git.mjs';
-import { parseNotebook } from './update/notebook.mjs';
+import { isSame, readFile, STATE } from '../update/files.mjs';
+import { tryGit } from '../update/git.mjs';
+import { parseNotebook } from '../update/notebook.mjs';
 
 /**
  * @typedef {object} Finding with the fields that `--json` has always had
@@ -61,7 +61,7 @@ function installation() {
   const isCopy = (/** @type {string[]} */ ...[copy, file]) =>
     isSame(readFile(copy), readFile(file));
   const hasPackages = isCopy('node_modules/.installed-lock.json', 'package-lock.json');
-  const hasVenv = isCopy('.venv/installed-requirements.txt', 'lib/course/requirements.txt');
+  const hasVenv = isCopy('.venv/installed-requirements.txt', 'lib/course/setup/requirements.txt');
   const library = outputOf(process.execPath, '-p', "require('./lib') && 'loads'");
   const jupyterLab = hasVenv && outputOf('.venv/bin/python', '-m', 'jupyterlab', '--version');
   const hasKernels = KERNEL_NAMES.every((name) => existsSync(`${KERNELS}/${name}/kernel.json`));

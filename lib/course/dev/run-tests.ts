@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { manifest } from '../manifest';
-import { preparePrograms } from '../real/servers/programs';
+import { manifest } from '../../manifest';
+import { preparePrograms } from '../../real/servers/programs';
 import {
   closingLine,
   type Scope,
@@ -61,14 +61,14 @@ function stages(scope: Scope, words: string[]): Record<string, string[]> {
   const tests = [
     process.execPath,
     '--test',
-    '--test-reporter=./lib/dist/course/test-reporter.js',
+    '--test-reporter=./lib/dist/course/dev/test-reporter.js',
     '--test-concurrency=2',
     '--test-timeout=1200000', // for a whole file
     ...files.map((file) => file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js')),
   ];
   if (scope === 'unit' || words.length > 0) return { Tests: tests };
   return {
-    'Style and types': [process.execPath, 'lib/dist/course/lint.js'],
+    'Style and types': [process.execPath, 'lib/dist/course/dev/lint.js'],
     Tests: tests,
     'Lessons and solutions': [
       'python',

@@ -1,5 +1,5 @@
 // Which tests a call of `npm test` runs, and what their output adds up to.
-import type { ManifestEntry } from '../manifest';
+import type { ManifestEntry } from '../../manifest';
 
 export type Scope = 'unit' | 'default' | 'all';
 

@@ -1,9 +1,9 @@
 import { parseArgs } from 'node:util';
-import { ADDS } from '../sim/account-run';
-import type { AccountSetting } from '../sim/account-summary';
-import { lettersLeft } from '../explore/orderings';
-import { LESSON_STORAGES } from '../sim/scenarios';
-import type { Letters } from '../explore/world';
+import { ADDS } from '../../sim/account-run';
+import type { AccountSetting } from '../../sim/account-summary';
+import { lettersLeft } from '../../explore/orderings';
+import { LESSON_STORAGES } from '../../sim/scenarios';
+import type { Letters } from '../../explore/world';
 
 export const HELP = `npm run explore [-- options]
 

@@ -5,7 +5,7 @@ import { chmodSync, cpSync, readdirSync, symlinkSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import test, { type TestContext } from 'node:test';
-import { EXERCISES } from '../grade/runner/cells';
+import { EXERCISES } from '../../grade/runner/cells';
 import {
   COMMAND,
   committed,
@@ -16,8 +16,8 @@ import {
   notebookOf,
   runGrade,
   zipOf,
-} from '../grade/runner/test/fixtures';
-import { ROOT } from '../grade/runner/workspace';
+} from '../../grade/runner/test/fixtures';
+import { ROOT } from '../../grade/runner/workspace';
 
 /** A course without git history, solutions or installed servers. */
 function courseWith(t: TestContext, files: Files) {

@@ -1,14 +1,14 @@
 // Counts the account's orderings, or replays one: npm run explore
-import { dataTable } from '../show/data-table';
-import { printable } from '../show/shown';
-import { stepTable } from '../show/step-table';
+import { dataTable } from '../../show/data-table';
+import { printable } from '../../show/shown';
+import { stepTable } from '../../show/step-table';
 import {
   type AccountSetting,
   type AccountSummary,
   playToEnd,
   summarizeAccount,
-} from '../sim/account-summary';
-import { ModelError } from '../explore/world';
+} from '../../sim/account-summary';
+import { ModelError } from '../../explore/world';
 import { replayJson, summaryJson } from './explore-json';
 import {
   type ExploreOptions,

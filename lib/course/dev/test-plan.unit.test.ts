@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { manifest } from '../../manifest';
-import { selectNotebooks, selectTests, tallyOf } from '../test-plan';
+import { selectNotebooks, selectTests, tallyOf } from './test-plan';
 
 test('a scope and words select the test files', () => {
   const [unit, usual, long] = ['sim/a.unit.test.ts', 'real/b.test.ts', 'sim/c.long.test.ts'];
@@ -23,7 +23,7 @@ test('a skipped test or suite is counted as skipped, never as passed', () => {
     describe('a', () => { test('b', () => {}); test('c', () => { throw 1 }) });
     test('d', { skip: 'needs a browser' }, () => {});
     describe('e', { skip: true }, () => { test('f', () => {}) });`;
-  const reporter = `--test-reporter=${require.resolve('../test-reporter')}`;
+  const reporter = `--test-reporter=${require.resolve('./test-reporter')}`;
   const run = spawnSync(process.execPath, [reporter], { input, env: {}, encoding: 'utf8' });
   assert.deepEqual(tallyOf(run.stdout, run.status), { passed: 1, failed: 1, skipped: 2 });
   assert.match(run.stdout, /needs a browser/);

@@ -1,7 +1,7 @@
 // What `npm run explore -- --json` prints. Scripts read it, so its fields don't follow the library's names.
-import { type AccountRun, ADDS, LEASE_MS, START_BALANCE, START_MS } from '../sim/account-run';
-import type { AccountSetting, AccountSummary } from '../sim/account-summary';
-import type { TraceRow } from '../sim/trace';
+import { type AccountRun, ADDS, LEASE_MS, START_BALANCE, START_MS } from '../../sim/account-run';
+import type { AccountSetting, AccountSummary } from '../../sim/account-summary';
+import type { TraceRow } from '../../sim/trace';
 
 /** Counts are decimal strings, since they outgrow a JSON number. */
 export function summaryJson(

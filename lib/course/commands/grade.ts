@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { EXERCISES, questionsOf } from '../grade/runner/cells';
-import { findSubmissions, type Found, type Place } from '../grade/runner/find-submissions';
-import { exerciseFile, SAVE_FIRST } from '../grade/runner/grade';
-import { defaultJobs, gradeClass, type Row } from '../grade/runner/grade-class';
-import { MostMissed } from '../grade/runner/most-missed';
+import { EXERCISES, questionsOf } from '../../grade/runner/cells';
+import { findSubmissions, type Found, type Place } from '../../grade/runner/find-submissions';
+import { exerciseFile, SAVE_FIRST } from '../../grade/runner/grade';
+import { defaultJobs, gradeClass, type Row } from '../../grade/runner/grade-class';
+import { MostMissed } from '../../grade/runner/most-missed';
 import {
   csvHeader,
   csvRow,
@@ -15,11 +15,11 @@ import {
   describeLeftOut,
   jsonRow,
   printable,
-} from '../grade/runner/output';
-import { report } from '../grade/runner/report';
-import { withScratch } from '../grade/runner/scratch';
-import { ROOT } from '../grade/runner/workspace';
-import { dataTable } from '../show/data-table';
+} from '../../grade/runner/output';
+import { report } from '../../grade/runner/report';
+import { withScratch } from '../../grade/runner/scratch';
+import { ROOT } from '../../grade/runner/workspace';
+import { dataTable } from '../../show/data-table';
 
 const HELP = `npm run grade            grades your exercises, as you last saved them
 npm run grade -- 1       grades exercise 1

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { runCommand, setUp } from './command.mjs';
-import { KERNEL_NAMES, writeKernelspecs } from './kernelspecs.mjs';
+import { KERNEL_NAMES, writeKernelspecs } from '../setup/kernelspecs.mjs';
 
 const HELP = `npm run register-kernel               offers the course's kernels in your own Jupyter
 npm run register-kernel -- --replace  also if you have another kernel called tslab, which is set aside

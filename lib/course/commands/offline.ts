@@ -6,8 +6,8 @@ import {
   preparePrograms,
   type Program,
   PROGRAM_NAMES,
-} from '../real/servers/programs';
-import { installLinters } from './linters';
+} from '../../real/servers/programs';
+import { installLinters } from '../dev/linters';
 
 const HELP = `npm run offline -- [PROGRAM…] [--json]
 

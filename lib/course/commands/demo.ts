@@ -1,11 +1,11 @@
 // Prints the five scenarios: npm run demo
-import { dataTable } from '../show/data-table';
-import { printable } from '../show/shown';
-import { stepTable } from '../show/step-table';
-import { ADDS, LEASE_MS, PAUSE_MS, START_BALANCE } from '../sim/account-run';
-import { seconds } from '../sim/narrate';
-import { scenario, scenario5 } from '../sim/scenarios';
-import type { Trace } from '../sim/trace';
+import { dataTable } from '../../show/data-table';
+import { printable } from '../../show/shown';
+import { stepTable } from '../../show/step-table';
+import { ADDS, LEASE_MS, PAUSE_MS, START_BALANCE } from '../../sim/account-run';
+import { seconds } from '../../sim/narrate';
+import { scenario, scenario5 } from '../../sim/scenarios';
+import type { Trace } from '../../sim/trace';
 
 const HELP = `npm run demo
 
