@@ -3,7 +3,8 @@ import merge from 'lodash/merge';
 import pick from 'lodash/pick';
 import set from 'lodash/set';
 import { dataTable } from './data-table';
-import { COLOURS, printable, showOnTslab } from './shown';
+import { COLOURS, showOnTslab } from './shown';
+import { printable } from './text';
 
 const VEGA_LITE = 'application/vnd.vegalite.v5+json';
 /** With axes and legend. It fits a JupyterLab window of 1,000 px whose file browser is open. */

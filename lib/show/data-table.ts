@@ -1,6 +1,7 @@
 import isPlainObject from 'lodash/isPlainObject';
 import { getBorderCharacters, table } from 'table';
-import { bold, escape, paragraph, printable, quiet, Shown, stack } from './shown';
+import { bold, escape, paragraph, quiet, Shown, stack } from './shown';
+import { printable } from './text';
 import { words } from './words';
 
 /**

@@ -10,7 +10,8 @@ import {
   showsTimes,
 } from './diagram';
 import { Lanes, type RunLook } from './lanes';
-import { bold, COLOURS, escape, printable, quiet, svgImage } from './shown';
+import { bold, COLOURS, escape, quiet, svgImage } from './shown';
+import { printable } from './text';
 
 export type { RunLook, RunPicture };
 

@@ -1,4 +1,5 @@
-import { bold, COLOURS, escape, printable, Shown } from './shown';
+import { bold, COLOURS, escape, Shown } from './shown';
+import { printable } from './text';
 
 /** One question of a flowchart. One of its answers ends the procedure, and the other leads to the next question. */
 export interface FlowchartQuestion {

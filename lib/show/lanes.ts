@@ -1,6 +1,7 @@
 import type { TraceRow } from '../sim/trace';
 import { type Bar, type Diagram, isEvent, isViolation } from './diagram';
-import { COLOURS, escape, printable } from './shown';
+import { COLOURS, escape } from './shown';
+import { printable } from './text';
 
 /** The measures and colours of a run's picture. */
 export interface RunLook {

@@ -3,7 +3,8 @@ import type { RaceOptions, RaceResult, RaceShared, RaceStep } from '../race/brow
 import { type Report, reportOf, reportText } from '../race/core/report';
 import { type ShownRun, type StoryLine, storyOf } from '../race/core/story';
 import type { TraceRow } from '../sim/trace';
-import { bold, escape, paragraph, printable, quiet, Shown, stack } from './shown';
+import { bold, escape, paragraph, quiet, Shown, stack } from './shown';
+import { printable } from './text';
 import { timeline } from './timeline';
 
 /**

@@ -1,7 +1,8 @@
 import type { TraceRow } from '../sim/trace';
 import { dataTable } from './data-table';
 import results from './recorded.json';
-import { bold, escape, paragraph, printable, type Shown, stack } from './shown';
+import { bold, escape, paragraph, type Shown, stack } from './shown';
+import { printable } from './text';
 import { timeline } from './timeline';
 
 /** The experiments whose program isn't available on every machine. */

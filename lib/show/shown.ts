@@ -1,5 +1,6 @@
 import lodashEscape from 'lodash/escape';
 import unescape from 'lodash/unescape';
+import { printable } from './text';
 
 /** JupyterLab shows this line in place of a saved result that's folded. */
 const FOLDED = '<!-- Run this cell to see the result -->\n';
@@ -54,15 +55,6 @@ export const bold = (text: string): string => `<b>${escape(text)}</b>`;
 export const quiet = (text: string): string => `<span style="opacity:0.65">${escape(text)}</span>`;
 /** With a type of its own: lodash's types would cost each notebook's first import 100 ms. */
 export const escape: (text: string) => string = lodashEscape;
-
-/** Writes out what a terminal would obey or XML would reject, such as `\u001b`. Line breaks stay. */
-export function printable(text: string): string {
-  return text.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, (character) => {
-    if (character === '\n') return character;
-    if (character === '\t') return '\\t';
-    return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  });
-}
 
 /** An SVG as an image, since notebooks strip an inline one from saved results. */
 export function svgImage(svg: string, alt: string, attributes = 'style="max-width:100%"'): string {

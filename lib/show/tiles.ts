@@ -2,7 +2,8 @@ import chunk from 'lodash/chunk';
 import countBy from 'lodash/countBy';
 import type { RunOutcome } from '../sim/scenarios';
 import { INK } from './chart';
-import { bold, COLOURS, escape, paragraph, printable, quiet, Shown, stack } from './shown';
+import { bold, COLOURS, escape, paragraph, quiet, Shown, stack } from './shown';
+import { printable } from './text';
 
 const COLUMNS = 20;
 

@@ -3,7 +3,8 @@ import type { Trace } from '../sim/trace';
 import { heading, type RunPicture, showsTimes } from './diagram';
 import { drawRunWithData } from './draw-run';
 import { linkToGame } from './play-scheduler';
-import { bold, paragraph, printable, Shown, stack } from './shown';
+import { bold, paragraph, Shown, stack } from './shown';
+import { printable } from './text';
 
 export interface TimelineOptions {
   /** The sentence to see. Without one, it's the run's name, or says how the run ended. */

@@ -1,4 +1,4 @@
-import { printable } from './shown';
+import { printable } from './text';
 
 const NOTHING = '–';
 const DEEPEST = 6;

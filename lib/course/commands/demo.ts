@@ -1,7 +1,7 @@
 // Prints the five scenarios: npm run demo
 import { dataTable } from '../../show/data-table';
-import { printable } from '../../show/shown';
 import { stepTable } from '../../show/step-table';
+import { printable } from '../../show/text';
 import { ADDS, LEASE_MS, PAUSE_MS, START_BALANCE } from '../../sim/account-run';
 import { seconds } from '../../sim/narrate';
 import { scenario, scenario5 } from '../../sim/scenarios';

@@ -1,7 +1,7 @@
 // Counts the account's orderings, or replays one: npm run explore
 import { dataTable } from '../../show/data-table';
-import { printable } from '../../show/shown';
 import { stepTable } from '../../show/step-table';
+import { printable } from '../../show/text';
 import {
   type AccountSetting,
   type AccountSummary,

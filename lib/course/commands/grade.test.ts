@@ -17,16 +17,16 @@ import {
   runGrade,
   zipOf,
 } from '../../grade/runner/test/fixtures';
-import { ROOT } from '../../grade/runner/workspace';
+import { LIBRARY_ROOT } from '../../root';
 
 /** A course without git history, solutions or installed servers. */
 function courseWith(t: TestContext, files: Files) {
   const course = directoryWith(t, files);
   for (const part of ['lib/dist', 'lib/package.json']) {
-    cpSync(path.join(ROOT, part), path.join(course, part), { recursive: true });
+    cpSync(path.join(LIBRARY_ROOT, part), path.join(course, part), { recursive: true });
   }
-  symlinkSync(path.join(ROOT, 'node_modules'), path.join(course, 'node_modules'));
-  return { course, command: path.join(course, path.relative(ROOT, COMMAND)) };
+  symlinkSync(path.join(LIBRARY_ROOT, 'node_modules'), path.join(course, 'node_modules'));
+  return { course, command: path.join(course, path.relative(LIBRARY_ROOT, COMMAND)) };
 }
 
 test('--json has the fields and exit code of 11eaa0b, and a class gets progress and a summary', (t) => {

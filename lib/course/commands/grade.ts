@@ -14,12 +14,12 @@ import {
   describeCopiedSolutions,
   describeLeftOut,
   jsonRow,
-  printable,
 } from '../../grade/runner/output';
 import { report } from '../../grade/runner/report';
 import { withScratch } from '../../grade/runner/scratch';
-import { ROOT } from '../../grade/runner/workspace';
+import { findWorkingCopy } from '../../root';
 import { dataTable } from '../../show/data-table';
+import { printableLine } from '../../show/text';
 
 const HELP = `npm run grade            grades your exercises, as you last saved them
 npm run grade -- 1       grades exercise 1
@@ -93,9 +93,13 @@ function placesOf(args: string[]): Place[] {
     if (!existsSync(file)) throw new Error(`There's no ${file}.`);
     return { path: file, label: path.relative(here, file) || '.' };
   };
-  if (args.length === 0) return [placeAt(path.join(ROOT, 'exercises'))];
+  if (args.length === 0) return [placeAt(path.join(findWorkingCopy(), 'exercises'))];
   return args.map((arg) =>
-    placeAt(isExerciseNumber(arg) ? path.join(ROOT, exerciseFile(arg)) : path.resolve(here, arg)),
+    placeAt(
+      isExerciseNumber(arg)
+        ? path.join(findWorkingCopy(), exerciseFile(arg))
+        : path.resolve(here, arg),
+    ),
   );
 }
 
@@ -113,14 +117,14 @@ async function gradeAll(
   let errors = 0;
 
   console.error(
-    `Grading ${found.length === 1 ? printable(found[0].notebook) : `${found.length} notebooks`} …`,
+    `Grading ${found.length === 1 ? printableLine(found[0].notebook) : `${found.length} notebooks`} …`,
   );
   if (format === 'csv') process.stdout.write(csvHeader(ids));
   await gradeClass(found, jobs, {
     onProgress(row) {
       const outcome = 'error' in row ? 'not graded' : `${row.points} of ${row.of}`;
       if (found.length > 1)
-        console.error(`[${++done}/${found.length}] ${printable(row.notebook)}: ${outcome}`);
+        console.error(`[${++done}/${found.length}] ${printableLine(row.notebook)}: ${outcome}`);
     },
     onResult(row) {
       if ('error' in row) errors += 1;
@@ -135,9 +139,9 @@ function print(row: Row, format: Format, ids: string[]): void {
   if (format === 'json') process.stdout.write(jsonRow(row));
   else if (format === 'csv') process.stdout.write(csvRow(row, ids));
   else if ('error' in row)
-    console.error(printable(`✗ ${row.notebook} can't be graded: ${row.error}`));
+    console.error(printableLine(`✗ ${row.notebook} can't be graded: ${row.error}`));
   else {
-    console.log(`\n${report(printable(row.notebook), row).text}\n`);
+    console.log(`\n${report(printableLine(row.notebook), row).text}\n`);
     if (row.warning) console.log(`Warning: ${row.warning}.\n`);
   }
 }
@@ -153,6 +157,6 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 main().catch((error: Error) => {
-  console.error(`${printable(error.message)}\n\n${HELP}`);
+  console.error(`${printableLine(error.message)}\n\n${HELP}`);
   process.exitCode = 2;
 });

@@ -15,7 +15,7 @@ const allowed: Record<string, string[]> = {
   site: ['explore', 'grade', 'kernel', 'race', 'real', 'show', 'sim'],
   course: ['explore', 'grade', 'kernel', 'race', 'real', 'show', 'sim', 'site'],
 };
-/** These also import none of the files at the top of lib, which lead to everything. */
+/** These also import none of the files at the top of lib, which lead to everything, except root.ts. */
 const selfContained = ['explore', 'sim', 'kernel', 'race', 'real', 'show'];
 
 const imports = readdirSync('lib', { recursive: true, encoding: 'utf8' })
@@ -31,7 +31,7 @@ test('imports go one way', () => {
   const ours = imports.filter(({ specifier }) => specifier.startsWith('.'));
   const wrong = ours.filter(({ file, from, specifier }) => {
     const to = join(file, '..', specifier).split('/')[0];
-    if (to === from) return false;
+    if (to === from || to === 'root') return false;
     return to in allowed ? !allowed[from].includes(to) : selfContained.includes(from);
   });
   assert.ok(ours.length > 0);

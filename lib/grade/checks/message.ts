@@ -2,12 +2,9 @@
 import isPlainObject from 'lodash/isPlainObject';
 import truncate from 'lodash/truncate';
 import { escape } from '../../show/shown';
+import { flatten } from '../../show/text';
 
 const MAX_LENGTH = 300;
-
-// oxlint-disable-next-line no-control-regex -- finding them is the purpose
-const ESCAPE_CODES = /\x1b\[[0-?]*[ -/]*[@-~]/g;
-const INVISIBLE = /[\s\p{Cc}\p{Bidi_Control}]+/gu;
 
 /** A code span, whose content is literal, or one end of a bold span. */
 const MARKUP = /(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)|\*\*/g;
@@ -48,7 +45,7 @@ export function mention(value: unknown): string {
 /** Any value as one short line that's safe to print in a terminal. */
 export function oneLine(value: unknown): string {
   const start = textOf(value).slice(0, 10 * MAX_LENGTH); // a megabyte isn't worth cleaning
-  return truncate(printable(start).trim(), { length: MAX_LENGTH, omission: '…' });
+  return truncate(flatten(start).trim(), { length: MAX_LENGTH, omission: '…' });
 }
 
 /** The first lines of any value, each safe to print. An assertion's diff needs its line breaks. */
@@ -71,10 +68,6 @@ export function htmlOf(message: string): string {
     return isBold ? '<b>' : '</b>';
   });
   return isBold ? `${html}</b>` : html;
-}
-
-function printable(text: string): string {
-  return text.replace(ESCAPE_CODES, '').replace(INVISIBLE, ' ');
 }
 
 function textOf(value: unknown): string {

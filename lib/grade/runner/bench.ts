@@ -8,12 +8,12 @@ import { cpus } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
+import { LIBRARY_ROOT } from '../../root';
 import { dataTable } from '../../show/data-table';
 import { EXERCISES } from './cells';
 import { defaultJobs } from './grade-class';
 import { withScratch } from './scratch';
 import { usageOf } from './usage';
-import { ROOT } from './workspace';
 
 const HELP = `npm run bench -- grade   grades solved copies of exercises 1 to 3: one by one, on all cores, and ten times as many
 
@@ -133,7 +133,7 @@ async function peakMegabytes(students: string[]): Promise<number> {
 
 /** Starts the command directly: npm and the set-up would only add to each start. */
 function startGrader(students: string[], jobs: number, prefix: string[] = []): ChildProcess {
-  const command = path.join(ROOT, 'lib/dist/course/commands/grade.js');
+  const command = path.join(LIBRARY_ROOT, 'lib/dist/course/commands/grade.js');
   const [program, ...args] = [...prefix, process.execPath, HEAP_FLAG, command];
   args.push('--json', `--jobs=${jobs}`, ...students);
   return spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -148,7 +148,7 @@ async function fullMarks(grader: ChildProcess, expected: number): Promise<void> 
 
 /** A directory for each student. Exercise 4 is left out: its pods use several cores already. */
 function withClass<T>(size: number, use: (students: string[]) => Promise<T>): Promise<T> {
-  const solutions = EXERCISES.slice(0, 3).map(({ solution }) => path.join(ROOT, solution!));
+  const solutions = EXERCISES.slice(0, 3).map(({ solution }) => path.join(LIBRARY_ROOT, solution!));
   if (!solutions.every(existsSync)) throw new Error('This benchmark needs solutions/.');
   // In a class, a notebook with a solution's title is refused.
   const solved = solutions.map((file) =>

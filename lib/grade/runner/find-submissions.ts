@@ -1,6 +1,7 @@
 import sortBy from 'lodash/sortBy';
 import { basename, dirname, join } from 'node:path';
 import { manifest } from '../../manifest';
+import { LIBRARY_ROOT } from '../../root';
 import { type Directory, type Entry, entryAt, type FileEntry } from './entries';
 import { enforce, LIMITS } from './limits';
 import { decodeText } from './read-notebook';
@@ -11,7 +12,6 @@ import {
   stage,
   type Submission,
 } from './submission';
-import { ROOT } from './workspace';
 import { type Allowance, isZip, withZip } from './zip';
 
 /** A file, zip or directory to grade. */
@@ -37,7 +37,7 @@ export interface Findings {
 export async function findSubmissions(places: Place[], scratch: string): Promise<Findings> {
   const search = new Search(scratch);
   for (const { path, label } of places) {
-    const inOurSolutions = [path, dirname(path)].includes(join(ROOT, 'solutions'));
+    const inOurSolutions = [path, dirname(path)].includes(join(LIBRARY_ROOT, 'solutions'));
     await search.visit(entryAt(path), {
       label,
       inCourse: false,

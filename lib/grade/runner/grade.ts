@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { findWorkingCopy } from '../../root';
 import { type Shown, stack } from '../../show/shown';
 import { EXERCISES } from './cells';
 
@@ -13,14 +14,12 @@ const MAX_ATTEMPTS = 3;
 export async function grade(exercise: string): Promise<Shown> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   // These modules are loaded here, because lessons don't need them.
-  const [{ gradeUnlessAborted, ROOT }, { report, savedFileNotice }] = await Promise.all([
+  const [{ gradeUnlessAborted }, { report, savedFileNotice }] = await Promise.all([
     import('./notebook'),
     import('./report'),
   ]);
   const name = exerciseFile(String(exercise));
-  // A kernel runs in its notebook's directory, and a copy of the course may link to this library.
-  const isInCourse = path.basename(process.cwd()) === 'solutions' && existsSync('../exercises');
-  const file = path.resolve(isInCourse ? '..' : ROOT, name);
+  const file = path.join(findWorkingCopy(), name);
   if (!existsSync(file)) {
     throw new Error(
       `${name} is missing. If you renamed it, rename it back. To get a fresh copy, run: npm run reset -- ${exercise}`,

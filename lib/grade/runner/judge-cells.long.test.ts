@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
+import { LIBRARY_ROOT } from '../../root';
 import { supervise } from './supervise';
 import { judged } from './test/judged';
 import { processesByPs, usageOf } from './usage';
-import { ROOT } from './workspace';
 
 const RIGHT = "const refutation = 'AAAPBBBBA';";
 
@@ -57,7 +57,7 @@ test('a notebook may crash 20 times, and gets no grade after that', async () => 
 
 test('a notebook whose whole time is used up gets no grade', async () => {
   const cells = [{ index: 0, source: 'for (;;);' }];
-  const job = { directory: path.join(ROOT, 'exercises'), cells, questions: [] };
+  const job = { directory: path.join(LIBRARY_ROOT, 'exercises'), cells, questions: [] };
   const budget = { stepMs: 30_000, remainingMs: 1_000 };
   await assert.rejects(
     supervise(job, budget, () => {}),

@@ -10,8 +10,6 @@ import { parseNotebook, sourceOf } from './read-notebook';
 import { withScratch } from './scratch';
 import { cellsOf, stage, type Submission } from './submission';
 
-export { ROOT } from './workspace';
-
 /** What a saved notebook has earned. */
 export interface Grade {
   points: number;

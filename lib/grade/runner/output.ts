@@ -1,5 +1,6 @@
 import { stringify } from 'csv-stringify/sync';
 import groupBy from 'lodash/groupBy';
+import { printableLine } from '../../show/text';
 import type { Found, LeftOut } from './find-submissions';
 import type { Row } from './grade-class';
 
@@ -17,7 +18,7 @@ export function csvRow(row: Row, ids: string[]): string {
 }
 
 export function jsonRow(row: Row): string {
-  return `${printable(JSON.stringify(row))}\n`;
+  return `${printableLine(JSON.stringify(row))}\n`;
 }
 
 export function describeLeftOut(leftOut: LeftOut[]): string {
@@ -26,23 +27,15 @@ export function describeLeftOut(leftOut: LeftOut[]): string {
       `Left out (${reason}):`,
       ...group.map(({ label }) => `  ${label}`),
     ])
-    .map(printable)
+    .map(printableLine)
     .join('\n');
 }
 
 export function describeCopiedSolutions(copies: Found[]): string {
   return [
     "These have cells from the course's solutions, so look at them before you trust their points:",
-    ...copies.map(({ notebook }) => `  ${printable(notebook)}`),
+    ...copies.map(({ notebook }) => `  ${printableLine(notebook)}`),
   ].join('\n');
-}
-
-/** Spells out control characters as JSON does, so that a name can't steer a terminal. */
-export function printable(text: string): string {
-  return text.replace(
-    /[\p{Cc}\p{Bidi_Control}]/gu,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
 }
 
 function csvLine(fields: (string | number)[]): string {
@@ -50,7 +43,7 @@ function csvLine(fields: (string | number)[]): string {
     record_delimiter: 'windows',
     escape_formulas: true,
     // In many countries, a spreadsheet starts a new cell at a semicolon.
-    cast: { string: (text) => printable(text).replace(/(^ +|;[ "]*)(?=[=+@-])/g, "$1'") },
+    cast: { string: (text) => printableLine(text).replace(/(^ +|;[ "]*)(?=[=+@-])/g, "$1'") },
     quoted_match: ';',
   });
 }

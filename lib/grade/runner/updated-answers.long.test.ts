@@ -4,13 +4,13 @@ import path from 'node:path';
 import { describe, test } from 'node:test';
 import { Directory } from '../../course/test/scratch';
 import { startKernel } from '../../kernel/test/kernel';
+import { LIBRARY_ROOT } from '../../root';
 import { cellOf, idle, Site, type } from '../../site/test/site';
 import { needsBrowser } from '../../test/needs';
 import { EXERCISES } from './cells';
 import { gradeNotebook } from './notebook';
 import { parseNotebook, sourceOf } from './read-notebook';
 import { committed, FORMAT_2 } from './test/fixtures';
-import { ROOT } from './workspace';
 
 const { file, solution } = EXERCISES[2];
 const released = parseNotebook(committed(FORMAT_2, solution!)).cells;
@@ -23,7 +23,7 @@ const GENERATORS: Record<string, string> = Object.fromEntries(
 for (const commit of [FORMAT_2, 'ff20d2e']) {
   test(`generators in a clone of ${commit} keep their points, before and after an update`, async (t) => {
     const root = Directory.scratch(t);
-    root.run('git', 'clone', '--quiet', ROOT, 'course');
+    root.run('git', 'clone', '--quiet', LIBRARY_ROOT, 'course');
     root.sh(
       `git -C course switch -c release; git clone course mine; git -C mine reset --hard ${commit}`,
     );
@@ -40,7 +40,7 @@ for (const commit of [FORMAT_2, 'ff20d2e']) {
 
 for (const name of ['tslab', 'plain-tslab']) {
   test(`a generator passes its check on the kernel ${name}`, async (t) => {
-    const kernel = await startKernel({ name, folder: path.join(ROOT, 'exercises') });
+    const kernel = await startKernel({ name, folder: path.join(LIBRARY_ROOT, 'exercises') });
     t.after(kernel.close);
     const { cells } = parseNotebook(committed('HEAD', file));
     await kernel.run(sourceOf(cells.find(({ cell_type }) => cell_type === 'code')!));

@@ -2,15 +2,17 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import test, { type TestContext } from 'node:test';
+import { LIBRARY_ROOT } from '../../root';
 import { EXERCISES } from './cells';
 import { gradeNotebook } from './notebook';
 import { type Notebook, parseNotebook, sourceOf } from './read-notebook';
 import { committed, directoryWith, FORMAT_2, notebookOf } from './test/fixtures';
-import { ROOT } from './workspace';
 
 /** The current solution is read instead of the exercise, which may hold a learner's answers. */
 function currentCell(exercise: number, idPrefix: string): { source: string; stub: string } {
-  const { cells } = parseNotebook(readFileSync(path.join(ROOT, EXERCISES[exercise - 1].solution!)));
+  const { cells } = parseNotebook(
+    readFileSync(path.join(LIBRARY_ROOT, EXERCISES[exercise - 1].solution!)),
+  );
   const cell = cells.find(({ id }) => id?.startsWith(idPrefix))!;
   return { source: sourceOf(cell), stub: Object(cell.metadata?.lease_lab).stub?.join('') };
 }

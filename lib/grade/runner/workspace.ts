@@ -1,11 +1,11 @@
 import { mkdir, mkdtemp, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { LIBRARY_ROOT } from '../../root';
 import type { Directory, Entry, FileEntry } from './entries';
 import { enforce, LIMITS, megabytes } from './limits';
 import { decodeText } from './read-notebook';
 
 /** The directory of the course. */
-export const ROOT = path.join(__dirname, '../../../..');
 
 /**
  * Lays out a small course: this library, and the learner's own files that the code names. So
@@ -43,9 +43,9 @@ const LIBRARY = '../lib';
 const PATH_TO_LIB = /(?<=\bfrom\s?['"])[./][^'"\n]{0,300}(?<=\/)lib\/?(?=['"])/g;
 
 const LINKS = new Map([
-  ['lib', path.join(ROOT, 'lib')],
-  ['data', path.join(ROOT, 'data')],
-  ['package.json', path.join(ROOT, 'package.json')], // for imports from 'lease-lab'
+  ['lib', path.join(LIBRARY_ROOT, 'lib')],
+  ['data', path.join(LIBRARY_ROOT, 'data')],
+  ['package.json', path.join(LIBRARY_ROOT, 'package.json')], // for imports from 'lease-lab'
   ['node_modules', path.join(require.resolve('lodash/package.json'), '../..')],
 ]);
 

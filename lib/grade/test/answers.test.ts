@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
+import { LIBRARY_ROOT } from '../../root';
 import type { Question } from '../checks/question';
 import { pageQuestions } from '../questions/check';
 import { judgeCells } from '../runner/judge-cells';
-import { ROOT } from '../runner/notebook';
 import { answers } from './answers';
 import { mutants } from './mutants';
 import { IMPORTS, judged, modelOf, testAnswers } from './test-answers';
@@ -18,7 +18,11 @@ test('a grade says what the checks say', async () => {
     return modelOf(question).replace(from, () => to);
   });
   const said = await Promise.all(asked.map((question, i) => judged(question, sources[i])));
-  const verdicts = await judgeCells([IMPORTS, ...sources], asked, path.join(ROOT, 'solutions'));
+  const verdicts = await judgeCells(
+    [IMPORTS, ...sources],
+    asked,
+    path.join(LIBRARY_ROOT, 'solutions'),
+  );
   for (const [i, { id }] of asked.entries()) {
     assert.ok(verdicts[id].message.startsWith(said[i].message), verdicts[id].message);
   }

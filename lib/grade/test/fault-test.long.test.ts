@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
+import { LIBRARY_ROOT } from '../../root';
 import { exercise4 } from '../questions/exercise-4';
 import { judgeCells } from '../runner/judge-cells';
-import { ROOT } from '../runner/notebook';
 import { IMPORTS, judged, modelOf } from './test-answers';
 
 const [question] = exercise4;
@@ -21,7 +21,7 @@ test('a test that polls the metric gets the same verdict in a notebook and in a 
   );
   const [inNotebook, inGrade] = await Promise.all([
     judged(question, source),
-    judgeCells([IMPORTS, source], [question], path.join(ROOT, 'solutions')),
+    judgeCells([IMPORTS, source], [question], path.join(LIBRARY_ROOT, 'solutions')),
   ]);
   assert.equal(inNotebook.result, 'passed', inNotebook.message);
   assert.equal(inGrade[question.id].message, inNotebook.message);

@@ -4,11 +4,12 @@ import path from 'node:path';
 import test from 'node:test';
 import { compileCell } from '../../kernel/compile';
 import { Cells } from '../../kernel/run';
-import { codeCells, ROOT } from '../runner/notebook';
+import { LIBRARY_ROOT } from '../../root';
+import { codeCells } from '../runner/notebook';
 import { judge, type Question } from '../checks/question';
 import { answers } from './answers';
 
-const folder = path.join(ROOT, 'solutions');
+const folder = path.join(LIBRARY_ROOT, 'solutions');
 const solutions = readdirSync(folder)
   .filter((name) => name.endsWith('.ipynb'))
   .flatMap((name) => codeCells(readFileSync(path.join(folder, name), 'utf8')));

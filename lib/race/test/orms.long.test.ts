@@ -3,18 +3,18 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { type Database, startPostgres } from '../../real';
+import { LIBRARY_ROOT } from '../../root';
 
-const ROOT = resolve(__dirname, '../../../..');
 const project = mkdtempSync(join(tmpdir(), 'race-orms-'));
 let server: Database;
 
 before(async () => {
   server = await startPostgres();
   for (const source of ['lib/race/test/orms', 'lib/race/recipes']) {
-    cpSync(join(ROOT, source), project, { recursive: true });
+    cpSync(join(LIBRARY_ROOT, source), project, { recursive: true });
   }
   const options = { cwd: project, stdio: 'pipe' } as const;
   execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--loglevel=error'], options);
@@ -29,7 +29,9 @@ before(async () => {
     'node_modules/libpg-query',
     'node_modules/@pgsql',
   ]) {
-    cpSync(join(ROOT, path), join(project, 'node_modules/lease-lab', path), { recursive: true });
+    cpSync(join(LIBRARY_ROOT, path), join(project, 'node_modules/lease-lab', path), {
+      recursive: true,
+    });
   }
 });
 after(async () => {

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { COURSE_DIRECTORY } from '../course-directory';
+import { LIBRARY_ROOT } from '../../root';
 import type { Database } from '../servers/database';
 import { openDatabase } from '../servers/postgres';
 import type { Pod, PodSettings } from './pod';
@@ -22,7 +22,7 @@ export interface Host {
 let created = 0;
 
 export const host: Host = {
-  readFile: (path) => readFileSync(join(COURSE_DIRECTORY, path)),
+  readFile: (path) => readFileSync(join(LIBRARY_ROOT, path)),
 
   async createDatabase(postgres) {
     const name = `shop_${++created}`;

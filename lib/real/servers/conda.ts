@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { COURSE_DIRECTORY } from '../course-directory';
+import { LIBRARY_ROOT } from '../../root';
 import { isClosedToPostgres } from './root';
 
 /** A package of conda-forge. */
@@ -13,9 +13,9 @@ export interface CondaPackage {
   file: string;
 }
 
-const VENV = join(COURSE_DIRECTORY, '.venv');
+const VENV = join(LIBRARY_ROOT, '.venv');
 const PYTHON = join(VENV, 'bin/python');
-const INSTALLER = join(COURSE_DIRECTORY, 'lib/real/servers/install.py');
+const INSTALLER = join(LIBRARY_ROOT, 'lib/real/servers/install.py');
 /** Everybody can read it, and only root can put a program there. */
 const SHARED_DIRECTORY = '/var/cache/lease-lab';
 const INSTALL_LIMIT_MINUTES = 15;

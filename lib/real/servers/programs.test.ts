@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { COURSE_DIRECTORY } from '../course-directory';
+import { LIBRARY_ROOT } from '../../root';
 import { howToGet, INSTALLED_BY_DEFAULT } from './programs';
 
 /** Stands in for py-rattler, so that a download can fail on cue. Other tests use the real one. */
@@ -31,11 +31,11 @@ function scratchCourse(t: TestContext) {
   t.after(() => fs.rmSync(top, { recursive: true }));
   let course = join(top, 'my course');
   const command = ['dist/course/commands/offline.js', 'dist/course/dev/linters.js'];
-  for (const path of [...command, 'dist/real', 'real/servers/install.py']) {
-    fs.cpSync(join(COURSE_DIRECTORY, 'lib', path), join(course, 'lib', path), { recursive: true });
+  for (const path of [...command, 'dist/root.js', 'dist/real', 'real/servers/install.py']) {
+    fs.cpSync(join(LIBRARY_ROOT, 'lib', path), join(course, 'lib', path), { recursive: true });
   }
   fs.mkdirSync(join(course, '.venv/bin'), { recursive: true });
-  fs.symlinkSync(join(COURSE_DIRECTORY, '.venv/bin/python'), join(course, '.venv/bin/python'));
+  fs.symlinkSync(join(LIBRARY_ROOT, '.venv/bin/python'), join(course, '.venv/bin/python'));
   fs.writeFileSync(join(top, 'rattler.py'), RATTLER);
   const log = join(top, 'log');
   fs.writeFileSync(log, '');

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { build, type BuildOptions } from 'esbuild';
+import { LIBRARY_ROOT } from '../../root';
 import type { OutputDirectory } from './output-directory';
 
-/** This file runs in lib/dist/site/build. */
-export const LIB = join(__dirname, '../../..');
+export const LIB = join(LIBRARY_ROOT, 'lib');
 export const CLIENT = join(LIB, 'site/client');
 
 /** @param entries relative to `client/` */

@@ -5,16 +5,16 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { TestContext } from 'node:test';
-import { ROOT } from '../workspace';
+import { LIBRARY_ROOT } from '../../../root';
 
 export type Files = Record<string, string | Uint8Array>;
 
 export const FORMAT_1 = '3f904b6';
 export const FORMAT_2 = '11eaa0b';
-export const COMMAND = path.join(ROOT, 'lib/dist/course/commands/grade.js');
+export const COMMAND = path.join(LIBRARY_ROOT, 'lib/dist/course/commands/grade.js');
 
 export const git = (...args: string[]) =>
-  execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' });
+  execFileSync('git', args, { cwd: LIBRARY_ROOT, encoding: 'utf8' });
 
 /** A file as it was committed, whatever a learner has written into it. */
 export const committed = (commit: string, file: string) => git('show', `${commit}:./${file}`);
