@@ -17,18 +17,27 @@ const python = join(bin, 'python');
 const uv = join(bin, 'uv');
 const installedLock = 'node_modules/.installed-lock.json';
 const installedRequirements = '.venv/installed-requirements.txt';
+const installedTools = 'node_modules/.installed-tools.json';
+const installedPythonTools = '.venv/installed-tools.txt';
 
-const needsPython = process.argv[2] !== '--no-python';
-
-let child;
-process.on('SIGINT', () => child || process.exit(130)); // Ctrl-C reaches the child, too
+const interrupt = () => process.exit(130);
+process.on('SIGINT', interrupt);
 
 check();
 // Only now, since they may not load on an old Node or in the middle of an update.
-const { ifSourcesChanged, linkTsc, removeStaleOutput, TSC } = await import('./setup/compiler.mjs');
+const { handOver } = await import('./commands/command.mjs');
+const { commandFor } = await import('./commands/table.mjs');
+const { compile, EVERYTHING, LIBRARY, linkTsc } = await import('./setup/compiler.mjs');
 const { writeKernelspecs } = await import('./setup/kernelspecs.mjs');
 const { acquireLock } = await import('./setup/lock.mjs');
 const { keepOriginal } = await import('./update/original.mjs');
+
+const { argv, needs, needsTools } = commandFor(process.argv.slice(2));
+const needsPython = needs === 'jupyter';
+if (needsPython && !hasPython() && !findPython()) {
+  stop('Install Python 3.10 or newer with its venv module (Debian: apt install python3-venv).');
+}
+
 const release = await acquireLock('.lease-lab/set-up', () => {
   // With everything installed, the wait is too short to mention.
   if (existsSync(installedLock) && existsSync(installedRequirements)) return;
@@ -38,12 +47,10 @@ keepOriginal();
 const steps = await Promise.allSettled([setUpNode(), needsPython && setUpPython()]);
 release();
 const failed = steps.find(({ status }) => status === 'rejected');
-if (failed) stop(`${failed.reason.message}\nMend what it says and try again.`);
+if (failed) stop(`${failed.reason.message}\nFix the problem that it reports, and try again.`);
 
-const [command, ...args] = process.argv.slice(needsPython ? 2 : 3);
-child = spawn(command, args, { stdio: 'inherit', env: environment() });
-process.on('SIGTERM', () => child.kill());
-child.on('exit', (code) => process.exit(code ?? 1));
+process.off('SIGINT', interrupt);
+handOver(argv[0], argv.slice(1), { env: environment() });
 
 function check() {
   // Some packages need `require()` of ES modules.
@@ -53,9 +60,6 @@ function check() {
   if (existsSync('.lease-lab/updating')) {
     stop('An update was interrupted. Finish it with: npm run update');
   }
-  if (needsPython && !hasPython() && !findPython()) {
-    stop('Install Python 3.10 or newer with its venv module (Debian: apt install python3-venv).');
-  }
   try {
     accessSync('.', constants.W_OK);
   } catch {
@@ -64,20 +68,25 @@ function check() {
 }
 
 async function setUpNode() {
+  const options = ['--ignore-scripts=false', '--no-audit', '--no-fund', '--loglevel=error'];
+  // NODE_ENV=production or an outer `npm pack --dry-run` would leave packages out.
+  const everything = ['--include=dev', '--include=optional', '--dry-run=false'];
+  const npm = async (...args) => {
+    rmSync(installedLock, { force: true });
+    await run('npm', [...args, ...options, ...everything], { LEASE_LAB_SETTING_UP: 'yes' });
+    copyFileSync('package-lock.json', installedLock);
+  };
   if (!isCopy(installedLock, 'package-lock.json')) {
     console.error('Installing the npm packages …');
-    const options = ['--ignore-scripts=false', '--no-audit', '--no-fund', '--loglevel=error'];
-    rmSync(installedLock, { force: true });
-    // NODE_ENV=production or an outer `npm pack --dry-run` would leave packages out.
-    const everything = ['--include=dev', '--include=optional', '--dry-run=false'];
-    await run('npm', ['ci', ...options, ...everything], { LEASE_LAB_SETTING_UP: 'yes' });
-    copyFileSync('package-lock.json', installedLock);
+    await npm('ci', '--workspaces=false'); // The only workspace holds the maintainers' tools.
+  }
+  if (needsTools && !isCopy(installedTools, 'package-lock.json')) {
+    console.error("Installing the maintainers' tools …");
+    await npm('install', '--no-save'); // Unlike `npm ci`, this leaves a running kernel's packages alone.
+    copyFileSync('package-lock.json', installedTools);
   }
   linkTsc();
-  await ifSourcesChanged(async () => {
-    removeStaleOutput();
-    await run(process.execPath, [TSC, '-p', '.']);
-  });
+  await compile(needsTools ? EVERYTHING : LIBRARY, run);
 }
 
 async function setUpPython() {
@@ -89,6 +98,7 @@ async function setUpPython() {
   const requirements = 'lib/course/setup/requirements.txt';
   if (!isCopy(installedRequirements, requirements)) {
     rmSync(installedRequirements, { force: true });
+    rmSync(installedPythonTools, { force: true });
     // So that .venv/bin/jupyter still runs when the course has moved.
     const inPlace = ['--allow-existing', '--no-project', '--python', realpathSync(python)];
     await run(uv, ['venv', '--quiet', '--relocatable', ...inPlace, '.venv']);
@@ -98,6 +108,12 @@ async function setUpPython() {
     // Python compiles a module at its first import. It may as well do so while npm is still busy.
     const warmUp = ['-c', 'import jupyterlab.labapp'];
     if (!existsSync(installedLock)) await run(python, warmUp, environment());
+  }
+  const tools = 'lib/course/dev/tools/requirements.txt';
+  if (needsTools && !isCopy(installedPythonTools, tools)) {
+    const install = ['pip', 'install', '--quiet', '--reinstall', '--no-deps'];
+    await run(uv, [...install, '--python', python, '--requirements', tools]);
+    copyFileSync(tools, installedPythonTools);
   }
   writeKernelspecs();
 }

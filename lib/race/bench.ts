@@ -1,10 +1,10 @@
-// Measures race beside what it's compared with, in turns within one process.
+// `npm run bench -- race` measures race and its baselines in turn, within one process.
 import { execFileSync } from 'node:child_process';
-import { parseArgs } from 'node:util';
 import fc from 'fast-check';
 import { Redis } from 'ioredis';
 import { Client } from 'pg';
 import { inMemory, onPostgres, onRedis, race, type RaceResource, type RaceResult } from '.';
+import { command, type Values, wholeNumber } from '../course/commands/command.mjs';
 import { startPostgres, startRedis } from '../real';
 import { formatNumber } from './core/format';
 import { depositsOf } from './test/deposit';
@@ -33,20 +33,12 @@ class Counter {
   }
 }
 
-async function main(): Promise<void> {
-  const { values } = parseArgs({
-    options: {
-      rounds: { type: 'string', default: '5' },
-      memory: { type: 'string' },
-      merge: { type: 'string' },
-      help: { type: 'boolean', short: 'h' },
-    },
-  });
-  if (values.help) return console.log(HELP);
-  if (values.memory) return measureMemory(Number(values.memory));
-  if (values.merge) return measureMerge(Number(values.merge));
-  const rounds = Number(values.rounds);
-  if (!Number.isInteger(rounds) || rounds < 1) throw new Error('--rounds takes a number from 1.');
+const OPTIONS = { rounds: 'string', memory: 'string', merge: 'string' } as const;
+
+async function measure(values: Values<typeof OPTIONS>): Promise<void> {
+  if (values.memory) return measureMemory(wholeNumber('memory', values.memory, 1));
+  if (values.merge) return measureMerge(wholeNumber('merge', values.merge, 1, 6));
+  const rounds = wholeNumber('rounds', values.rounds ?? '5', 1);
 
   await compareInMemory(rounds);
   await compareOnRedis(rounds);
@@ -111,7 +103,7 @@ async function compareOnPostgres(rounds: number): Promise<void> {
   await server.end();
 }
 
-/** In a process of its own, since the peak never falls. */
+/** Runs in a process of its own, because a process's peak memory never falls. */
 async function measureMemory(orderings: number): Promise<void> {
   const before = peakMb();
   await searchInMemory({ requests: 10, orderings });
@@ -214,7 +206,5 @@ async function repeat(times: number, work: Work): Promise<void> {
   for (let done = 0; done < times; done += 1) await work();
 }
 
-main().catch((error: Error) => {
-  console.error(error.message);
-  process.exit(1);
-});
+// After an error, open connections would keep the process alive.
+void command({ help: HELP, options: OPTIONS, run: measure }).then(() => process.exit());

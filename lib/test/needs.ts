@@ -2,15 +2,13 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { Browser } from 'playwright-core';
+import { findBrowser, HOW_TO_GET_A_BROWSER } from '../course/setup/browser.mjs';
 
-const browser = find(
-  ['chromium', 'google-chrome', 'chromium-browser', 'Google Chrome'],
-  '/Applications/Google Chrome.app/Contents/MacOS',
-);
+const browser = findBrowser();
 
 /** Options for `test` and `describe`. */
 export const needsBrowser = {
-  skip: !browser && 'needs a browser: `sudo apt install chromium` or `brew install google-chrome`',
+  skip: !browser && `needs a browser: ${HOW_TO_GET_A_BROWSER}`,
 };
 
 export const needsZooKeeper = {

@@ -1,11 +1,11 @@
-// Prints the five scenarios: npm run demo
+// `npm run demo` prints the five scenarios.
 import { dataTable } from '../../show/data-table';
 import { stepTable } from '../../show/step-table';
-import { printable } from '../../show/text';
 import { ADDS, LEASE_MS, PAUSE_MS, START_BALANCE } from '../../sim/account-run';
 import { seconds } from '../../sim/narrate';
 import { scenario, scenario5 } from '../../sim/scenarios';
 import type { Trace } from '../../sim/trace';
+import { command } from './command.mjs';
 
 const HELP = `npm run demo
 
@@ -13,13 +13,12 @@ Prints scenarios 1 to 4 step by step, and scenario 5: how many orderings lose an
 
 const RIGHT_BALANCE = START_BALANCE + ADDS.A + ADDS.B;
 
-export function demo(args: string[] = []): void {
-  if (args.includes('--help') || args.includes('-h')) return console.log(HELP);
-  if (args.length > 0) {
-    console.error(printable(`The demo takes no arguments, but got ${args.join(' ')}.`));
-    process.exitCode = 1;
-    return;
-  }
+/** Runs `npm run demo`, which is also `lease-lab demo`. */
+export function demo(args: string[] = []): Promise<void> {
+  return command({ help: HELP, run: printScenarios }, args);
+}
+
+function printScenarios(): void {
   const setting =
     `An account holds ${START_BALANCE}. A adds ${ADDS.A} and B adds ${ADDS.B}, so it should end at ${RIGHT_BALANCE}.\n` +
     `A lease lasts ${seconds(LEASE_MS)}, and a pause ${seconds(PAUSE_MS)}.`;
@@ -47,4 +46,4 @@ function describeCounts(): string {
   return `${text}\nA or B is that client's next step, and P is a pause.`;
 }
 
-if (require.main === module) demo(process.argv.slice(2));
+if (require.main === module) void demo(process.argv.slice(2));

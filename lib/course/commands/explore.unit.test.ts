@@ -56,7 +56,8 @@ test('a bad value is told what is allowed, and an older flag where it still work
   const answers = {
     '--clients 11': /from 1 to 10/,
     '--pauses -1': /from 0 to 10, but is '-1'/,
-    '--storage': /one of NONE/,
+    '--storage': /--storage needs a value/,
+    '--storage none': /one of NONE/,
     '--convention stop': /start-over, continue/,
     '--replay AAAA': /A 3, B 3, P 2/,
     '--replay AX': /A 3, B 3, P 2/,

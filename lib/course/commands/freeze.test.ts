@@ -30,5 +30,5 @@ for (const [pauseAt, fence, a, finalFile, isWhole, lateWriteRows, rejectedTotal]
 
 test('a bad value gets one sentence with the allowed ones', () => {
   const { status, stderr } = freeze('--fence', 'maybe');
-  assert.deepEqual([status, stderr], [1, '--fence is "maybe"; it has to be on or off.\n']);
+  assert.deepEqual([status, stderr], [1, "--fence must be one of on, off, but is 'maybe'.\n"]);
 });

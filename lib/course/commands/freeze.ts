@@ -1,15 +1,16 @@
-// npm run freeze: lesson 14's frozen pod, in the terminal.
-import { isDeepStrictEqual, parseArgs } from 'node:util';
+// `npm run freeze` repeats lesson 14's experiment with a frozen pod, in the terminal.
+import { isDeepStrictEqual } from 'node:util';
 import { type FreezeRun, runFreeze } from '../../real/importer';
 import { startPostgres } from '../../real/servers/postgres';
 import { timeline } from '../../show/timeline';
+import { command, oneOf, type Values } from './command.mjs';
 
 const HELP = `npm run freeze -- [--pause-at POINT] [--fence on|off] [--json]
 
 Freezes a real importer while it holds a lock, and shows what its late write does (lesson 14).
 
   --pause-at POINT  after-acquire (the default), between-batches or in-transaction
-  --fence on|off    whether the catalogue checks what it's sent (default: on)
+  --fence on|off    whether the catalogue rejects stale writes (default: on)
   --json            adds a last line of JSON
 
 Exit code: 0 if the run ends as expected, also with the fence off; 1 if not.`;
@@ -26,18 +27,11 @@ interface Ending extends Pick<
   finalFile: string;
 }
 
-async function main(): Promise<void> {
-  const { values } = parseArgs({
-    options: {
-      'pause-at': { type: 'string', default: 'after-acquire' },
-      fence: { type: 'string', default: 'on' },
-      json: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
-    },
-  });
-  if (values.help) return console.log(HELP);
-  const pauseAt = oneOf('pause-at', values['pause-at'], POINTS);
-  const fence = oneOf('fence', values.fence, ['on', 'off']);
+const OPTIONS = { 'pause-at': 'string', fence: 'string', json: 'boolean' } as const;
+
+async function freeze(values: Values<typeof OPTIONS>): Promise<void> {
+  const pauseAt = oneOf('pause-at', values['pause-at'] ?? 'after-acquire', POINTS);
+  const fence = oneOf('fence', values.fence ?? 'on', ['on', 'off']);
 
   const importer = fence === 'on' ? 'compares tokens and files' : 'the catalogue compares nothing';
   const postgres = await startPostgres();
@@ -51,13 +45,15 @@ async function main(): Promise<void> {
   if (pauseAt === 'in-transaction') console.log(`${IN_TRANSACTION}\n`);
   console.log(describe(ending));
   console.log(
-    ok ? "That's as expected." : `Expected, with tokens that grow:\n${describe(expected)}`,
+    ok
+      ? 'This is the expected result.'
+      : `The tokens should have increased, and the result should have been:\n${describe(expected)}`,
   );
   if (values.json) console.log(JSON.stringify({ pauseAt, fence, ...ending, tokens, ok }));
   if (!ok) process.exitCode = 1;
 }
 
-/** What has to happen, by the rules of the lock, the catalogue and PostgreSQL. */
+/** Returns the ending that follows from the rules of the lock, the catalogue and PostgreSQL. */
 function expectedEnding(pauseAt: (typeof POINTS)[number], fence: 'on' | 'off'): Ending {
   const safe = { finalFile: 'tuesday.csv', isWhole: true, lateWriteRows: 0 };
   if (pauseAt === 'in-transaction') {
@@ -66,7 +62,7 @@ function expectedEnding(pauseAt: (typeof POINTS)[number], fence: 'on' | 'off'): 
   if (fence === 'on') {
     return { ...safe, rejectedTotal: 1, outcomes: { a: 'fencedOut', b: 'imported' } };
   }
-  // If A wrote its first batch before it froze, B has cleared that away.
+  // If A wrote its first batch before it froze, B's import has replaced that batch.
   const isWhole = pauseAt === 'after-acquire';
   return {
     finalFile: 'monday.csv',
@@ -82,18 +78,4 @@ function describe({ finalFile, isWhole, outcomes, lateWriteRows, rejectedTotal }
 Outcomes: A ${outcomes.a}, B ${outcomes.b}. Late writes accepted: ${lateWriteRows}. fenced_write_rejected_total: ${rejectedTotal}.`;
 }
 
-function oneOf<Value extends string>(
-  flag: string,
-  given: string,
-  allowed: readonly Value[],
-): Value {
-  const value = allowed.find((each) => each === given);
-  if (value) return value;
-  const choices = `${allowed.slice(0, -1).join(', ')} or ${allowed.at(-1)}`;
-  throw new Error(`--${flag} is ${JSON.stringify(given)}; it has to be ${choices}.`);
-}
-
-main().catch((error: Error) => {
-  console.error(error.message);
-  process.exitCode = 1;
-});
+void command({ help: HELP, options: OPTIONS, run: freeze });

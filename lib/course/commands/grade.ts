@@ -1,8 +1,7 @@
-// `npm run grade`. Results go to standard output, and everything else to standard error.
+// `npm run grade` grades saved notebooks. Results go to standard output, and everything else to standard error.
 import { existsSync } from 'node:fs';
 import { constants } from 'node:os';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
 import { EXERCISES, questionsOf } from '../../grade/runner/cells';
 import { findSubmissions, type Found, type Place } from '../../grade/runner/find-submissions';
 import { exerciseFile, SAVE_FIRST } from '../../grade/runner/grade';
@@ -20,6 +19,7 @@ import { withScratch } from '../../grade/runner/scratch';
 import { findWorkingCopy } from '../../root';
 import { dataTable } from '../../show/data-table';
 import { printableLine } from '../../show/text';
+import { command, fromCaller, type Values, wholeNumber } from './command.mjs';
 
 const HELP = `npm run grade            grades your exercises, as you last saved them
 npm run grade -- 1       grades exercise 1
@@ -35,22 +35,12 @@ exercises/README.md has the formats and limits.`;
 
 type Format = 'text' | 'json' | 'csv';
 
-async function main(): Promise<void> {
-  const { values, positionals } = parseArgs({
-    options: {
-      json: { type: 'boolean' },
-      csv: { type: 'boolean' },
-      jobs: { type: 'string' },
-      help: { type: 'boolean', short: 'h' },
-    },
-    allowPositionals: true,
-  });
-  if (values.help) return console.log(HELP);
-  if (values.json && values.csv) throw new Error('Take either --json or --csv.');
+const OPTIONS = { json: 'boolean', csv: 'boolean', jobs: 'string' } as const;
+
+async function grade(values: Values<typeof OPTIONS>, positionals: string[]): Promise<void> {
+  if (values.json && values.csv) throw new Error('Use either --json or --csv, but not both.');
   const format = values.json ? 'json' : values.csv ? 'csv' : 'text';
-  const jobs = Number(values.jobs ?? defaultJobs());
-  if (!Number.isInteger(jobs) || jobs < 1)
-    throw new Error('--jobs takes a whole number from 1 up.');
+  const jobs = values.jobs === undefined ? defaultJobs() : wholeNumber('jobs', values.jobs, 1);
   const places = placesOf(positionals);
 
   await withScratch(async (scratch) => {
@@ -88,17 +78,14 @@ function isExerciseNumber(argument: string): boolean {
 }
 
 function placesOf(args: string[]): Place[] {
-  const here = process.env.INIT_CWD ?? process.cwd();
   const placeAt = (file: string): Place => {
-    if (!existsSync(file)) throw new Error(`There's no ${file}.`);
-    return { path: file, label: path.relative(here, file) || '.' };
+    if (!existsSync(file)) throw new Error(`${file} doesn't exist.`);
+    return { path: file, label: path.relative(fromCaller('.'), file) || '.' };
   };
   if (args.length === 0) return [placeAt(path.join(findWorkingCopy(), 'exercises'))];
   return args.map((arg) =>
     placeAt(
-      isExerciseNumber(arg)
-        ? path.join(findWorkingCopy(), exerciseFile(arg))
-        : path.resolve(here, arg),
+      isExerciseNumber(arg) ? path.join(findWorkingCopy(), exerciseFile(arg)) : fromCaller(arg),
     ),
   );
 }
@@ -146,17 +133,24 @@ function print(row: Row, format: Format, ids: string[]): void {
   }
 }
 
-// Unlike a signal, an exit deletes the scratch directory.
+// The scratch directory is deleted on 'exit', which a fatal signal would skip.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
   process.on(signal, () => process.exit(128 + constants.signals[signal]));
 }
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-  if (error.code === 'EPIPE') process.exit(); // the reader has seen enough, as `head` does
+  if (error.code === 'EPIPE') process.exit(); // The reader, such as `head`, has closed the pipe.
   console.error(`The grades can't be written: ${error.message}`);
   process.exit(1);
 });
 
-main().catch((error: Error) => {
-  console.error(`${printableLine(error.message)}\n\n${HELP}`);
-  process.exitCode = 2;
+void command({
+  help: HELP,
+  options: OPTIONS,
+  accepts: 'words',
+  errorCode: 2,
+  // A message may quote the name of a student's file.
+  run: (values, paths) =>
+    grade(values, paths).catch((error: Error) => {
+      throw new Error(`${printableLine(error.message)}\n\n${HELP}`);
+    }),
 });

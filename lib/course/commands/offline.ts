@@ -1,5 +1,5 @@
-// npm run offline. By the time this runs, the set-up has installed the npm and Python packages.
-import { parseArgs } from 'node:util';
+// `npm run offline` downloads the servers and the maintainers' tools. By the time it runs, the
+// set-up has already installed the npm and Python packages.
 import {
   INSTALLED_BY_DEFAULT,
   locateProgram,
@@ -7,7 +7,7 @@ import {
   type Program,
   PROGRAM_NAMES,
 } from '../../real/servers/programs';
-import { installLinters } from '../dev/linters';
+import { command, setUp } from './command.mjs';
 
 const HELP = `npm run offline -- [PROGRAM…] [--json]
 
@@ -20,26 +20,20 @@ Fetches everything that the course needs, so that it works without a network.
 
 Exit code: 0 if everything is there, 1 if not.`;
 
-async function main(): Promise<void> {
-  const { values, positionals } = parseArgs({
-    options: { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
-    allowPositionals: true,
-  });
-  if (values.help) return console.log(HELP);
-
+async function download({ json }: { json?: true }, positionals: string[]): Promise<void> {
   const programs = positionals.length > 0 ? positionals.map(programNamed) : INSTALLED_BY_DEFAULT;
   const missing: Partial<Record<Program | 'linters', string>> = {};
   for (const program of programs) {
     const [advice] = await preparePrograms([program]);
     if (advice) missing[program] = advice;
-    if (values.json) continue;
+    if (json) continue;
     console.log(advice ? `✗ ${advice}` : `✓ ${program}: ${locateProgram(program)?.path}`);
   }
-  if (positionals.length === 0 && !installLinters()) {
-    missing.linters = "ruff and mypy, which only `npm test` needs, couldn't be installed.";
-    if (!values.json) console.log(`✗ ${missing.linters}`);
+  if (positionals.length === 0 && !setUp('--tools')) {
+    missing.linters = "The maintainers' tools couldn't be installed. Only `npm test` needs them.";
+    if (!json) console.log(`✗ ${missing.linters}`);
   }
-  if (values.json) console.log(JSON.stringify({ missing }));
+  if (json) console.log(JSON.stringify({ missing }));
   else if (Object.keys(missing).length > 0) process.exitCode = 1;
 }
 
@@ -49,7 +43,4 @@ function programNamed(name: string): Program {
   throw new Error(`There's no program ${JSON.stringify(name)}, only ${PROGRAM_NAMES.join(', ')}.`);
 }
 
-main().catch((error: Error) => {
-  console.error(error.message);
-  process.exitCode = 1;
-});
+void command({ help: HELP, options: { json: 'boolean' }, accepts: 'words', run: download });

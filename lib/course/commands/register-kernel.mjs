@@ -1,26 +1,21 @@
+// `npm run register-kernel` adds the course's kernels to the user's own Jupyter.
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
-import { runCommand, setUp } from './command.mjs';
+import { command, setUp } from './command.mjs';
 import { KERNEL_NAMES, writeKernelspecs } from '../setup/kernelspecs.mjs';
 
-const HELP = `npm run register-kernel               offers the course's kernels in your own Jupyter
-npm run register-kernel -- --replace  also if you have another kernel called tslab, which is set aside
-npm run register-kernel -- --remove   takes them out, and brings yours back
+const HELP = `npm run register-kernel               adds the course's kernels to your own Jupyter
+npm run register-kernel -- --replace  also sets aside another kernel that is called tslab
+npm run register-kernel -- --remove   removes them, and restores that other kernel
 
 Run it again after moving the course.`;
 
-await runCommand(() => {
-  const { values } = parseArgs({
-    options: {
-      replace: { type: 'boolean' },
-      remove: { type: 'boolean' },
-      help: { type: 'boolean', short: 'h' },
-    },
-  });
-  if (values.help) return console.log(HELP);
-  setUp();
+await command({ help: HELP, options: { replace: 'boolean', remove: 'boolean' }, run });
+
+/** @param {{ replace?: true, remove?: true }} values */
+function run(values) {
+  if (!setUp()) process.exit(1);
   // A terminal in the course's JupyterLab inherits the course's own data directory.
   if (process.env.JUPYTER_DATA_DIR === resolve('.venv/jupyter/data')) {
     delete process.env.JUPYTER_DATA_DIR;
@@ -44,4 +39,4 @@ await runCommand(() => {
   for (const spec of foreign) renameSync(spec, `${spec}.kept`);
   writeKernelspecs(kernels);
   console.log(`${KERNEL_NAMES.join(' and ')} are registered in ${kernels}.`);
-});
+}

@@ -1,33 +1,38 @@
+// `npm start` opens the course in JupyterLab.
 import { spawn } from 'node:child_process';
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { handOver, runCommand } from './command.mjs';
+import { command, fromCaller, handOver } from './command.mjs';
 
 const HELP = `npm start                   installs what's missing, and opens the course in JupyterLab
 npm start -- --no-browser   only prints the address
-npm start -- --port N       listens there, not on the first free port from 8888 on
+npm start -- --port N       uses that port instead of the first free one from 8888
 npm start -- --folder DIR   shows the notebooks of another directory
 
 Other options go to JupyterLab, and --help-all lists them.`;
 
-await runCommand(() => {
-  const args = process.argv.slice(2).flatMap((arg) => arg.split(/(?<=^--folder)=/));
-  if (args.includes('--help') || args.includes('-h')) return console.log(HELP);
-  const at = args.indexOf('--folder');
-  if (at >= 0) args.splice(at, 2, ...optionsForFolder(args[at + 1]));
-  handOver('python', ['-m', 'jupyterlab', '--config=lib/course/jupyterlab/config.py', ...args]);
-  if (args.includes('--help-all') || args.includes('--version')) return;
-  // Lessons show the game, which is one of the pages. JupyterLab needn't wait for them.
-  const pages = spawn('nice', [process.execPath, 'lib/dist/course/commands/site.js'], {
-    stdio: 'inherit',
-  });
-  process.on('exit', () => pages.kill());
+await command({
+  help: HELP,
+  options: { folder: 'string', port: 'string' },
+  accepts: 'anything',
+  run({ folder, port }, args) {
+    if (port !== undefined) args.unshift(`--port=${port}`);
+    if (folder !== undefined) args.unshift(...optionsForFolder(folder));
+    handOver('python', ['-m', 'jupyterlab', '--config=lib/course/jupyterlab/config.py', ...args]);
+    if (args.some((arg) => /^(-h|--help|--help-all|--version)$/.test(arg))) return;
+    // Some lessons show the game, which is one of the pages. They are built in the background, so
+    // that JupyterLab doesn't have to wait for them.
+    const pages = spawn('nice', [process.execPath, 'lib/dist/course/commands/site.js'], {
+      stdio: 'inherit',
+    });
+    process.on('exit', () => pages.kill());
+  },
 });
 
-/** @param {string | undefined} name */
+/** Returns JupyterLab's options for showing another directory. @param {string} name */
 function optionsForFolder(name) {
-  if (!name) throw new Error(`--folder takes a directory.\n\n${HELP}`);
-  const folder = resolve(process.env.INIT_CWD ?? '', name);
+  if (!name) throw new Error(`--folder needs the name of a directory.\n\n${HELP}`);
+  const folder = fromCaller(name);
   if (!existsSync(folder) || !statSync(folder).isDirectory()) {
     throw new Error(`--folder names ${folder}, which isn't a directory.`);
   }

@@ -1,7 +1,7 @@
-// Checks style and types, or formats. The TypeScript was type-checked when it was compiled.
+// `npm run lint` and `npm run format`. The set-up has already type-checked the TypeScript.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
-import { installLinters } from './linters';
+import { command } from '../commands/command.mjs';
 import { closingLine } from './test-plan';
 
 const HELP = `npm run lint     checks the style and the types of TypeScript, scripts and Python
@@ -22,10 +22,8 @@ const EXEMPT = [
 ];
 const CONFIG = 'lib/course/dev/pyproject.toml';
 
-function main(args: string[]): void {
-  if (args.includes('--help')) return console.log(HELP);
-  installLinters(); // if this fails, so do their checks
-  const results = (args.includes('--format') ? formatters() : checks()).map(succeeds);
+function lint({ format }: { format?: true }): void {
+  const results = (format ? formatters() : checks()).map(succeeds);
   const failed = results.filter((passed) => !passed).length;
   console.log(closingLine({ passed: results.length - failed, failed, skipped: 0 }));
   process.exitCode = failed > 0 ? 1 : 0;
@@ -53,12 +51,12 @@ function checks(): string[][] {
 }
 
 /** Returns the command with the files of that kind, if there are any. Tests need no types. */
-function forFiles(extension: string, command: string[]): string[][] {
+function forFiles(extension: string, argv: string[]): string[][] {
   const files = readdirSync('lib', { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith(extension) && !file.startsWith('dist/'))
     .map((file) => `lib/${file}`)
     .filter((file) => !EXEMPT.includes(file) && !file.endsWith('.test.mjs'));
-  return files.length > 0 ? [[...command, ...files]] : [];
+  return files.length > 0 ? [[...argv, ...files]] : [];
 }
 
 function succeeds([program, ...args]: string[]): boolean {
@@ -67,4 +65,4 @@ function succeeds([program, ...args]: string[]): boolean {
   return status === 0;
 }
 
-main(process.argv.slice(2));
+void command({ help: HELP, options: { format: 'boolean' }, run: lint });

@@ -1,10 +1,10 @@
-// Runs the tests in stages, prints the time of each, and closes with the sum.
+// `npm test` runs the tests in stages, and prints the time of each stage and the total result.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { manifest } from '../../manifest';
 import { preparePrograms } from '../../real/servers/programs';
+import { command, type Values } from '../commands/command.mjs';
 import {
   closingLine,
   type Scope,
@@ -20,23 +20,19 @@ npm run test:all         also what takes longer
 npm test -- WORD …       only the test files whose path contains one of the words
 npm test -- --no-skips   fails if a test is skipped because a program is missing`;
 
-async function main(): Promise<void> {
-  const flag = { type: 'boolean' } as const;
-  const { values, positionals } = parseArgs({
-    options: { unit: flag, all: flag, 'no-skips': flag, help: flag },
-    allowPositionals: true,
-  });
-  if (values.help) return console.log(HELP);
+const OPTIONS = { unit: 'boolean', all: 'boolean', 'no-skips': 'boolean' } as const;
+
+async function runTests(values: Values<typeof OPTIONS>, positionals: string[]): Promise<void> {
   const scope = values.unit ? 'unit' : values.all ? 'all' : 'default';
   const plan = stages(scope, positionals);
-  // First, so that no test is skipped or runs out of time because a server isn't installed yet.
+  // The servers are installed first, so that no test is skipped or times out while it waits for one.
   if (scope !== 'unit') for (const advice of await preparePrograms()) console.log(advice);
 
   const sum: Tally = { passed: 0, failed: 0, skipped: 0 };
-  for (const [name, command] of Object.entries(plan)) {
+  for (const [name, argv] of Object.entries(plan)) {
     console.log(`\n${name} …`);
     const startedAtMs = Date.now();
-    const { passed, failed, skipped } = await run(command, scope);
+    const { passed, failed, skipped } = await run(argv, scope);
     sum.passed += passed;
     sum.failed += failed;
     sum.skipped += skipped;
@@ -63,7 +59,7 @@ function stages(scope: Scope, words: string[]): Record<string, string[]> {
     '--test',
     '--test-reporter=./lib/dist/course/dev/test-reporter.js',
     '--test-concurrency=2',
-    '--test-timeout=1200000', // for a whole file
+    '--test-timeout=1200000', // This limit applies to a whole file.
     ...files.map((file) => file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js')),
   ];
   if (scope === 'unit' || words.length > 0) return { Tests: tests };
@@ -91,7 +87,4 @@ async function run([program, ...args]: string[], scope: Scope): Promise<Tally> {
   return tallyOf(output, exitCode);
 }
 
-main().catch((error: Error) => {
-  console.error(`${error.message}\n\n${HELP}`);
-  process.exitCode = 2;
-});
+void command({ help: HELP, options: OPTIONS, accepts: 'words', errorCode: 2, run: runTests });

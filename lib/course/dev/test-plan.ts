@@ -9,7 +9,7 @@ export interface Tally {
   skipped: number;
 }
 
-/** The test files of a scope. With words, only those whose path contains one of them. */
+/** Returns the test files of a scope. If there are words, a file's path must contain one of them. */
 export function selectTests(files: string[], scope: Scope, words: string[]): string[] {
   return files
     .filter((file) => file.endsWith(scope === 'unit' ? '.unit.test.ts' : '.test.ts'))
@@ -24,7 +24,7 @@ export function selectNotebooks(entries: readonly ManifestEntry[], scope: Scope)
     .map(({ number }) => number);
 }
 
-/** Reads a stage's closing line. A stage that crashed or gave none has failed. */
+/** Returns the counts in a stage's closing line. A stage that crashed or printed none has failed. */
 export function tallyOf(output: string, exitCode: number | null): Tally {
   const lines = output.matchAll(/^(\d+) passed, (\d+) failed(?:, (\d+) skipped)?$/gm);
   const [, passed = 0, failed = 1, skipped = 0] = [...lines].at(-1) ?? [];
@@ -35,6 +35,7 @@ export function tallyOf(output: string, exitCode: number | null): Tally {
   };
 }
 
+/** Returns the line that ends a stage's output, which `tallyOf` reads. */
 export function closingLine({ passed, failed, skipped }: Tally): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`;
 }

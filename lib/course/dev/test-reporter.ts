@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { spec, type TestEvent } from 'node:test/reporters';
 import { closingLine, type Tally } from './test-plan';
 
-/** Node's usual report, and our closing line. Node's own summary leaves out a skipped suite. */
+/** Prints Node's usual report and then our closing line, because Node doesn't count a skipped suite. */
 export = async function* report(events: AsyncIterable<TestEvent>): AsyncGenerator<string> {
   const tally: Tally = { passed: 0, failed: 0, skipped: 0 };
   async function* counted(): AsyncGenerator<TestEvent> {

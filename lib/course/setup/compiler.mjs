@@ -1,35 +1,73 @@
-// When to run TypeScript's compiler, and what it and npm leave in the way.
+// Decides when lib has to be compiled, and removes what the compiler and npm leave in the way.
 import {
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
   statSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 
 export const TSC = 'node_modules/typescript/bin/tsc';
-const STAMP = '.lease-lab/compiled.txt';
-const BUILD_INFO = 'lib/dist/tsconfig.tsbuildinfo';
 
 /**
- * tsc reads every package's types even when it has nothing to do, which would delay each command.
- *
- * @param {() => Promise<void>} compile
+ * @typedef {object} Build
+ * @property {string} config Its tsconfig.json.
+ * @property {string} stamp The file that lists the sources as they were at the last compilation.
+ * @property {(path: string) => boolean} includes Whether a source file belongs to it.
  */
-export async function ifSourcesChanged(compile) {
-  // Taken first, so that a file saved during the compilation counts as changed.
-  const sources = ['tsconfig.json', 'package-lock.json', ...sourcesIn('lib')].map(versionOf);
-  const stamp = () => [...sources, versionOf(BUILD_INFO)].join('\n');
-  if (existsSync(STAMP) && readFileSync(STAMP, 'utf8') === stamp()) return;
-  rmSync(STAMP, { force: true });
-  await compile();
-  writeFileSync(STAMP, stamp());
+
+/** @type {Build} Everything that a learner runs, without a type check. */
+export const LIBRARY = {
+  config: 'lib/course/setup/tsconfig.library.json',
+  stamp: 'lib/dist/library.stamp',
+  includes: (path) => !/\.test\.ts$|\/test\/|\/bench\.ts$|^lib\/course\/dev\//.test(path),
+};
+
+/** @type {Build} The library, the tests and the maintainers' commands, with a type check. */
+export const EVERYTHING = {
+  config: 'tsconfig.json',
+  stamp: 'lib/dist/everything.stamp',
+  includes: () => true,
+};
+
+/**
+ * Returns whether a build's output is up to date. This is much quicker than asking the compiler.
+ *
+ * @param {Build} build
+ * @returns {boolean}
+ */
+export function isCompiled(build) {
+  return existsSync(build.stamp) && readFileSync(build.stamp, 'utf8') === describeSources(build);
 }
 
-/** tslab brings an old fork of TypeScript, to which npm may give the name `tsc`. */
+/**
+ * Compiles a build, unless its output is up to date.
+ *
+ * @param {Build} build
+ * @param {(program: string, args: string[]) => unknown} run runs a program, and throws if it fails
+ * @returns {Promise<void>}
+ */
+export async function compile(build, run) {
+  const startedAt = new Date();
+  // The sources are listed first, so that a file that is saved during the compilation counts as changed.
+  const stamps = [...new Set([LIBRARY, build])].map((each) => [each.stamp, describeSources(each)]);
+  if (!isCompiled(build) || !isCompiled(LIBRARY)) {
+    for (const { stamp } of [LIBRARY, EVERYTHING]) rmSync(stamp, { force: true });
+    removeStaleOutput();
+    await run(process.execPath, [TSC, '-p', build.config]);
+    mkdirSync('lib/dist', { recursive: true });
+    for (const [stamp, sources] of stamps) writeFileSync(stamp, sources);
+  }
+  // A kernel's launcher calls the set-up if any file in lib is newer than this stamp.
+  utimesSync(LIBRARY.stamp, startedAt, startedAt);
+}
+
+/** Points `tsc` at the current TypeScript, because npm may link it to tslab's old fork instead. */
 export function linkTsc() {
   const link = 'node_modules/.bin/tsc';
   if (existsSync(link) && realpathSync(link) === realpathSync(TSC)) return;
@@ -37,19 +75,37 @@ export function linkTsc() {
   symlinkSync('../typescript/bin/tsc', link);
 }
 
-/** After an update, a leftover questions.js would hide the new questions/index.js. */
+/**
+ * Removes compiled files whose source no longer exists. After an update, for example, a leftover
+ * questions.js would hide the new questions/index.js.
+ */
 export function removeStaleOutput() {
   if (!existsSync('lib/dist')) return;
-  const stale = readdirSync('lib/dist', { withFileTypes: true })
+  const outputs = readdirSync('lib/dist', { withFileTypes: true })
     .filter(({ name }) => !name.startsWith('pages'))
-    .flatMap((entry) => (entry.isDirectory() ? filesIn(entry.name) : [entry.name]))
-    .filter((file) => file.endsWith('.d.ts'))
-    .map((file) => file.slice(0, -'.d.ts'.length))
-    .filter((stem) => !existsSync(`lib/${stem}.ts`));
-  for (const stem of stale) {
-    for (const extension of ['.js', '.d.ts'])
-      rmSync(`lib/dist/${stem}${extension}`, { force: true });
+    .flatMap((entry) => (entry.isDirectory() ? filesIn(entry.name) : [entry.name]));
+  for (const output of outputs) {
+    const [, stem, isModule] = /^(.*)\.d\.(m?)ts$/.exec(output) ?? [];
+    if (!stem || existsSync(`lib/${stem}${isModule ? '.mjs' : '.ts'}`)) continue;
+    for (const file of [output, `${stem}${isModule ? '.mjs' : '.js'}`]) {
+      rmSync(`lib/dist/${file}`, { force: true });
+    }
   }
+}
+
+/**
+ * Returns a line for each source file. It uses ctime because, unlike mtime, a copy or an archive
+ * doesn't preserve it.
+ *
+ * @param {Build} build
+ */
+function describeSources({ includes }) {
+  return ['tsconfig.json', 'package-lock.json', ...sourcesIn('lib').filter(includes)]
+    .map((path) => {
+      const stats = statSync(path, { throwIfNoEntry: false });
+      return `${path} ${stats?.size} ${stats?.ctimeMs}`;
+    })
+    .join('\n');
 }
 
 /** @param {string} directory @returns {string[]} */
@@ -58,14 +114,8 @@ function sourcesIn(directory) {
     const path = `${directory}/${entry.name}`;
     if (entry.name.startsWith('.') || path === 'lib/dist') return [];
     if (entry.isDirectory()) return sourcesIn(path);
-    return /\.(ts|json)$/.test(path) ? [path] : [];
+    return /\.(ts|mjs|json)$/.test(path) ? [path] : [];
   });
-}
-
-/** Unlike mtime, ctime isn't preserved by a copy or an archive. @param {string} path */
-function versionOf(path) {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  return `${path} ${stats?.size} ${stats?.ctimeMs}`;
 }
 
 /** @param {string} directory in lib/dist */

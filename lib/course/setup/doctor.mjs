@@ -1,17 +1,18 @@
-// Looks at what the course needs, and installs nothing, so it also runs where the set-up fails.
+// Checks everything that the course needs. It installs nothing, so it also runs if the set-up fails.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
-import { parseArgs } from 'node:util';
-import { runCommand } from '../commands/command.mjs';
+import { command } from '../commands/command.mjs';
+import { findBrowser, HOW_TO_GET_A_BROWSER } from './browser.mjs';
+import { isCompiled, LIBRARY } from './compiler.mjs';
 import { KERNEL_NAMES, KERNELS } from './kernelspecs.mjs';
 import { isSame, readFile, STATE } from '../update/files.mjs';
 import { tryGit } from '../update/git.mjs';
 import { parseNotebook } from '../update/notebook.mjs';
 
 /**
- * @typedef {object} Finding with the fields that `--json` has always had
+ * @typedef {object} Finding The result of one check. `--json` prints these fields, so they keep their names.
  * @property {string} name
  * @property {boolean} ok
  * @property {boolean} stops whether it keeps the course from running
@@ -25,20 +26,20 @@ npm run doctor -- --json   the same as JSON`;
 const PYTHON_VERSION =
   'import sys, venv, ensurepip; assert sys.version_info >= (3, 10); print(sys.version.split()[0])';
 
-await runCommand(() => {
-  const { values } = parseArgs({
-    options: { json: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
-  });
-  if (values.help) return console.log(HELP);
-  const basics = [...tools(), updateState(), ...installation()];
-  const checks = [...basics, ...notebooks(), ...(basics.every(({ ok }) => ok) ? optional() : [])];
-  const ok = !checks.some(({ stops }) => stops);
-  process.exitCode = ok ? 0 : 1;
-  if (values.json) return console.log(JSON.stringify({ ok, checks }, null, 2));
-  for (const check of checks) console.log(lineFor(check));
-  console.log(
-    ok ? '\nThe course can run.' : "\nThe course can't run yet: fix the faults from the top.",
-  );
+await command({
+  help: HELP,
+  options: { json: 'boolean' },
+  run({ json }) {
+    const basics = [...tools(), updateState(), ...installation()];
+    const checks = [...basics, ...notebooks(), ...(basics.every(({ ok }) => ok) ? optional() : [])];
+    const ok = !checks.some(({ stops }) => stops);
+    process.exitCode = ok ? 0 : 1;
+    if (json) return console.log(JSON.stringify({ ok, checks }, null, 2));
+    for (const check of checks) console.log(lineFor(check));
+    console.log(
+      ok ? '\nThe course can run.' : "\nThe course can't run yet. Fix the faults, from the top.",
+    );
+  },
 });
 
 function tools() {
@@ -65,12 +66,14 @@ function installation() {
   const library = outputOf(process.execPath, '-p', "require('./lib') && 'loads'");
   const jupyterLab = hasVenv && outputOf('.venv/bin/python', '-m', 'jupyterlab', '--version');
   const hasKernels = KERNEL_NAMES.every((name) => existsSync(`${KERNELS}/${name}/kernel.json`));
-  // The set-up trusts its stamps, so what broke after it has to be removed first.
+  // The set-up trusts its stamps, so whatever has broken since then has to be removed first.
   const fix = (/** @type {boolean} */ isStamped, /** @type {string} */ directories) =>
     isStamped ? `rm -rf ${directories} && npm start` : 'npm start';
   return [
     finding('npm packages', hasPackages && 'as the lock file says', 'npm start'),
-    finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules')),
+    library && !isCompiled(LIBRARY)
+      ? finding('compiled lib', false, 'npm start', 'older than its sources')
+      : finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules')),
     finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv')),
     finding('kernel', hasKernels && KERNEL_NAMES.join(', '), 'npm start'),
   ];
@@ -94,18 +97,22 @@ function optional() {
   const { INSTALLED_BY_DEFAULT, PROGRAM_NAMES, locateProgram, howToGet } = load(
     './real/servers/programs.js',
   );
-  const { skip } = load('./test/needs.js').needsBrowser;
   const servers = PROGRAM_NAMES.map((/** @type {string} */ name) => {
     const fix = INSTALLED_BY_DEFAULT.includes(name)
       ? 'npm run offline, or wait until a lesson needs it'
       : howToGet(name);
     return finding(name, locateProgram(name)?.path, fix, 'not installed');
   });
-  const browser = finding('browser', !skip && 'found', `npm test ${skip}`, 'none for the tests');
+  const advice = `only npm test needs one: ${HOW_TO_GET_A_BROWSER}`;
+  const browser = finding('browser', findBrowser() && 'found', advice, 'not installed');
   return [...servers, browser].map((each) => ({ ...each, stops: false }));
 }
 
-/** @param {string} name @param {string | false | undefined} found @param {string} mend @returns {Finding} */
+/**
+ * Returns a finding that is fine if something was found, and otherwise stops the course.
+ *
+ * @param {string} name @param {string | false | undefined} found @param {string} mend @returns {Finding}
+ */
 function finding(name, found, mend, fault = 'missing, outdated or broken') {
   if (found) return { name, ok: true, stops: false, found };
   return { name, ok: false, stops: true, found: fault, mend };

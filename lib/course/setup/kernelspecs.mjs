@@ -1,24 +1,36 @@
-// Puts the two kernels where the Jupyter of .venv finds them, whoever starts it.
+// Writes the kernelspecs, which tell Jupyter how to start the course's kernel and plain tslab.
 import { join, resolve } from 'node:path';
 import { isSame, readFile, writeFile } from '../update/files.mjs';
+import { LIBRARY } from './compiler.mjs';
 
 export const KERNELS = '.venv/share/jupyter/kernels';
 
-// A kernelspec that is still in .venv finds the course around it, even after a move. A copy, and an
-// editor that doesn't fill in {resource_dir}, use the recorded path. Editors often lack the shell's PATH.
-const LAUNCH = `course=\${1%/${KERNELS}/*}
+/**
+ * The shell script that starts a kernel. Its arguments are the kernelspec's directory, the course's
+ * directory and Node's path as they were when it was written, and then the kernel's own arguments.
+ */
+const LAUNCH = `
+# A kernelspec in .venv finds the course around it, even after a move. A copy uses the recorded path.
+course=\${1%/${KERNELS}/*}
 [ -f "$course/$4" ] || course=$2
 program=$course/$4
 [ -f "$program" ] || { echo "$program is gone. In the course, run: npm run register-kernel" >&2; exit 1; }
+# Editors often lack the shell's PATH, so the recorded Node comes first.
 node=$3
 [ -x "$node" ] || node=node
+# After a pull or an edit, lib has to be compiled again. If that fails, the kernel starts anyway.
+(
+  cd "$course" && [ -w ${LIBRARY.stamp} ] &&
+    find lib package-lock.json -path lib/dist -prune -o -type f -cnewer ${LIBRARY.stamp} -print | grep -q . &&
+    PATH=\${node%/*}:$PATH "$node" lib/course/run.mjs --no-python true
+) </dev/null >&2
 shift 4
 exec "$node" "$program" "$@"`;
 
 const SPECS = {
   tslab: {
     argv: ['lib/dist/kernel/main.js'],
-    display_name: 'TypeScript (tslab)',
+    display_name: 'TypeScript (Lease Lab)',
     interrupt_mode: 'message',
   },
   'plain-tslab': {
@@ -29,6 +41,7 @@ const SPECS = {
 
 export const KERNEL_NAMES = Object.keys(SPECS);
 
+/** Writes both kernelspecs into a directory of Jupyter's kernels, unless they are up to date. */
 export function writeKernelspecs(directory = KERNELS) {
   const launch = [
     '/bin/sh',

@@ -1,5 +1,5 @@
-// A lock between processes, for the time before any package is installed. Node has no flock, and a
-// process id in a file may be reused. So a claim is a listening socket, which dies with its process.
+// A lock between processes that works before any package is installed. Node has no flock, and a
+// process id in a file may be reused, so a claim is a listening socket, which ends with its process.
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
@@ -22,7 +22,7 @@ export async function acquireLock(directory, onWait) {
     try {
       await once(claim, 'listening');
     } catch {
-      return () => {}; // A file system without sockets is no reason to refuse a command.
+      return () => {}; // The file system doesn't support sockets, so the command runs without the lock.
     }
     const others = readdirSync(directory)
       .map((name) => join(directory, name))
@@ -33,7 +33,7 @@ export async function acquireLock(directory, onWait) {
     }
     claim.close();
     if (attempt === 0) onWait();
-    await setTimeout(100 + Math.random() * 200); // so that two who both backed off don't meet again
+    await setTimeout(100 + Math.random() * 200); // The jitter keeps two waiters from colliding again.
   }
 }
 
@@ -44,7 +44,7 @@ async function isListening(path) {
     await once(socket, 'connect');
     return true;
   } catch (error) {
-    // A paused holder's backlog fills up.
+    // EAGAIN means that the holder is alive but paused, so its backlog of connections is full.
     return /** @type {NodeJS.ErrnoException} */ (error).code === 'EAGAIN';
   } finally {
     socket.destroy();

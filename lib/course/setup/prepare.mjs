@@ -1,14 +1,18 @@
-// npm runs this before it packs the package, also when it installs it from a git URL.
+// npm runs this before it packs the package, and when it installs the package from a git URL.
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { runCommand, setUp } from '../commands/command.mjs';
-import { removeStaleOutput, TSC } from './compiler.mjs';
+import { command, setUp } from '../commands/command.mjs';
 import { writeTemplate } from '../update/files.mjs';
+import { compile, LIBRARY, TSC } from './compiler.mjs';
 
-await runCommand(() => {
-  if (process.env.LEASE_LAB_SETTING_UP) return; // run.mjs compiles after its `npm ci`
-  if (!existsSync(TSC)) setUp('--no-python');
-  removeStaleOutput();
-  execFileSync(process.execPath, [TSC, '-p', '.'], { stdio: ['ignore', 2, 2] });
-  writeTemplate('.');
+await command({
+  help: 'npm runs this script by itself. It compiles lib, and adds the files for `lease-lab init`.',
+  async run() {
+    if (process.env.LEASE_LAB_SETTING_UP) return; // run.mjs compiles after it has run npm.
+    if (!existsSync(TSC) && !setUp('--no-python')) process.exit(1);
+    await compile(LIBRARY, (program, args) =>
+      execFileSync(program, args, { stdio: ['ignore', 2, 2] }),
+    );
+    writeTemplate('.');
+  },
 });

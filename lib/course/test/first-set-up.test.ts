@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { symlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { Directory } from './scratch';
@@ -14,7 +15,7 @@ function bareCourse(t: TestContext) {
     'package-lock.json': '{}',
     'node_modules/typescript/bin/tsc': 'console.log("compiled"); require("../../../lib/a.json")',
     'lib/a.json': '1',
-    'node_modules/.bin/npm': '#!/bin/sh\necho "$1" >> installs; cat',
+    'node_modules/.bin/npm': '#!/bin/sh\necho "$1 $2" >> installs; cat',
   });
   course.sh('chmod +x node_modules/.bin/npm');
   course.env.PATH = `${course.path}/node_modules/.bin:${course.env.PATH}`;
@@ -38,7 +39,7 @@ test('of two set-ups at once, the second waits and installs nothing', async (t) 
     child.stdin.end();
     assert.deepEqual(await exited, [0, null]);
   }
-  assert.equal(course.read('installs'), 'ci\n');
+  assert.equal(course.read('installs'), 'ci --workspaces=false\n');
 });
 
 test('a set-up that waits takes over from one that is killed', async (t) => {
@@ -53,14 +54,73 @@ test('a set-up that waits takes over from one that is killed', async (t) => {
 });
 
 test('the compiler runs only after a change or a failure', (t) => {
-  const course = bareCourse(t).write({ 'lib/dist/tsconfig.tsbuildinfo': '' });
+  const course = bareCourse(t);
   const compilesAfter = (change: string) => {
     course.sh(change);
     return /^compiled$/m.test(course.attempt('node', ...SET_UP).stderr);
   };
   assert.equal(compilesAfter('true'), true);
-  assert.equal(compilesAfter('touch lib/README.md'), false);
+  assert.equal(compilesAfter('touch lib/README.md lib/a.test.ts'), false);
   for (const change of ['touch lib/b.ts', 'rm -r lib/dist', 'printf x > lib/a.json', 'true']) {
     assert.equal(compilesAfter(change), true, change);
   }
+});
+
+test("only a maintainer's command installs the tools, and only once", (t) => {
+  const course = bareCourse(t).write({
+    'lib/dist/course/commands/demo.js': '',
+    'lib/dist/course/dev/run-tests.js': '',
+  });
+  course.run('node', SET_UP[0], 'demo');
+  assert.equal(course.read('installs'), 'ci --workspaces=false\n');
+  for (const name of ['test:unit', 'test:unit', 'demo']) course.run('node', SET_UP[0], name);
+  assert.equal(course.read('installs'), 'ci --workspaces=false\ninstall --no-save\n');
+});
+
+/** A course with the real compiler and the real set-up, whose lib has only a few files. */
+function tinyCourse(t: TestContext) {
+  const course = Directory.scratch(t)
+    .copy('tsconfig.json', 'lib/course/run.mjs', 'lib/course/setup', 'lib/course/update')
+    .copy('lib/course/commands/command.mjs', 'lib/course/commands/table.mjs')
+    .write({
+      '.lease-lab/original/package.json': '{}',
+      'package-lock.json': '{}',
+      'node_modules/.installed-lock.json': '{}',
+      'node_modules/.installed-tools.json': '{}',
+      'node_modules/.bin/tsc': '',
+      'lib/manifest.json': '{ "notebooks": [] }',
+      'lib/package.json': '{ "main": "dist/kernel/main.js" }',
+      'lib/kernel/main.ts': "console.log('old');",
+    });
+  for (const name of ['typescript', '@types']) {
+    symlinkSync(resolve('node_modules', name), course.at(`node_modules/${name}`).path);
+  }
+  return course;
+}
+
+test("a mistake in a test stops the tests, but not a learner's command", (t) => {
+  const course = tinyCourse(t).write({ 'lib/a.test.ts': 'const unused = 1; export {};' });
+  course.run('node', ...SET_UP);
+  assert.deepEqual(
+    ['kernel/main.js', 'a.test.js'].map((file) => course.has(`lib/dist/${file}`)),
+    [true, false],
+  );
+  assert.match(course.attempt('node', SET_UP[0], 'test:unit').stderr, /'unused' is declared/);
+  course.run('node', ...SET_UP);
+});
+
+test('after a pull, doctor reports the old library, and the next kernel compiles the new one', (t) => {
+  const course = tinyCourse(t);
+  course.run('node', ...SET_UP);
+  course.run('node', '-e', "require('./lib/course/setup/kernelspecs.mjs').writeKernelspecs('k')");
+  const [shell, ...args] = JSON.parse(course.read('k/tslab/kernel.json')).argv;
+  const doctorSays = () =>
+    JSON.parse(course.attempt('node', 'lib/course/setup/doctor.mjs', '--json').stdout).checks.find(
+      ({ name }: { name: string }) => name === 'compiled lib',
+    ).found;
+
+  course.write({ 'lib/kernel/main.ts': "console.log('new');" });
+  assert.equal(doctorSays(), 'older than its sources');
+  assert.equal(course.at('k').run(shell, ...args), 'new\n');
+  assert.match(doctorSays(), /loads$/);
 });

@@ -72,7 +72,9 @@ test("`tsc` is today's TypeScript, not tslab's fork", () => {
 
 test('compiled files whose source is gone are removed', (t) => {
   const course = Directory.scratch(t).write({ 'lib/a/kept.ts': '' });
-  course.sh('mkdir -p lib/dist/a; cd lib/dist/a; touch kept.js kept.d.ts gone.js gone.d.ts');
+  course.sh(
+    'mkdir -p lib/dist/a; cd lib/dist/a; touch kept.js kept.d.ts gone.js gone.d.ts gone.mjs gone.d.mts',
+  );
   call(course, 'compiler', 'removeStaleOutput()');
   assert.equal(course.sh('ls lib/dist/a'), 'kept.d.ts\nkept.js\n');
 });
@@ -100,7 +102,7 @@ test('each command knows --help, and names what is wrong with its arguments', (t
   }
   const error = (name: string, ...args: string[]) =>
     scratch.attempt('node', script(name), ...args).stderr;
-  assert.match(error('cli', 'init', 'taken'), /^taken exists already/);
+  assert.match(error('cli', 'init', 'taken'), /^taken already exists/);
   assert.match(error('start', '--folder=nowhere'), /nowhere, which isn't a directory/);
   assert.match(error('legacy', 'grade'), /no git history.*--from URL/);
   assert.match(error('update/main'), /^Run this in your course's directory/);
@@ -140,7 +142,7 @@ test("start --folder says so if its notebooks won't find the library", (t) => {
 test("bench doesn't take an option's value for the name of a benchmark", () => {
   const bench = (...args: string[]) =>
     new Directory('.').attempt('node', 'lib/dist/course/dev/bench.js', ...args);
-  assert.match(bench('--runds', '1', 'race').stderr, /Unknown option '--runds'/);
+  assert.match(bench('--runds', '1', 'race').stderr, /'--runds' isn't an option/);
   assert.match(bench('--only', 'time', 'grade', '--help').stdout, /--notebooks/);
   assert.match(bench('--rounds=1', 'grad').stderr, /no benchmark "grad"/);
 });

@@ -7,7 +7,8 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { parseArgs } from 'node:util';
+import { command, oneOf, type Values, wholeNumber } from '../../course/commands/command.mjs';
+import { COMMANDS } from '../../course/commands/table.mjs';
 import { LIBRARY_ROOT } from '../../root';
 import { dataTable } from '../../show/data-table';
 import { EXERCISES } from './cells';
@@ -21,9 +22,6 @@ const HELP = `npm run bench -- grade   grades solved copies of exercises 1 to 3:
   --notebooks N   its size (default: 30)
   --only WHAT     time or memory`;
 
-/** As in package.json. Without it, V8 enlarges the young generation the longer a class takes. */
-const HEAP_FLAG = '--max-semi-space-size=1';
-
 /** A type checker lives for half a second, and is largest at its end. */
 const SAMPLE_EVERY_MS = 60;
 
@@ -32,29 +30,18 @@ interface Timing {
   busyCores: number;
 }
 
-async function main(): Promise<void> {
-  const { values } = parseArgs({
-    options: {
-      rounds: { type: 'string', default: '3' },
-      notebooks: { type: 'string', default: '30' },
-      only: { type: 'string' },
-      help: { type: 'boolean', short: 'h' },
-    },
-  });
-  if (values.help) return console.log(HELP);
-  const [rounds, size] = [Number(values.rounds), Number(values.notebooks)];
-  if (![rounds, size].every((value) => Number.isInteger(value) && value > 0)) {
-    throw new Error('--rounds and --notebooks take a whole number from 1 up.');
-  }
-  if (![undefined, 'time', 'memory'].includes(values.only)) {
-    throw new Error('--only takes time or memory.');
-  }
+const OPTIONS = { rounds: 'string', notebooks: 'string', only: 'string' } as const;
+
+async function measure(values: Values<typeof OPTIONS>): Promise<void> {
+  const rounds = wholeNumber('rounds', values.rounds ?? '3', 1);
+  const size = wholeNumber('notebooks', values.notebooks ?? '30', 1);
+  if (values.only !== undefined) oneOf('only', values.only, ['time', 'memory']);
   if (values.only !== 'memory') await withClass(size, (students) => compareTime(students, rounds));
   if (values.only !== 'time')
     await withClass(size * 10, (students) => compareMemory(students, size));
 }
 
-/** The ways take turns, and ratios are taken within a round, since a machine's speed drifts. */
+/** Times each method once per round, and compares them within a round, because a machine's speed drifts. */
 async function compareTime(students: string[], rounds: number): Promise<void> {
   const ways: Record<string, () => Promise<Timing>> = {
     'at once': () => time([students], defaultJobs()),
@@ -103,7 +90,7 @@ async function compareMemory(students: string[], size: number): Promise<void> {
   console.log(dataTable(rows, 'Peak resident memory of all processes together').text);
 }
 
-/** The prefix that pins a command to a core. Without it, V8's and Go's threads use the others. */
+/** Returns the prefix that pins a command to one core, so that V8 and Go can't use the other cores. */
 function onOneCore(): string[] | undefined {
   const { stdout } = spawnSync('taskset', ['-cp', `${process.pid}`], { encoding: 'utf8' });
   const lastAllowed = stdout?.trim().match(/\d+$/)?.[0];
@@ -120,7 +107,7 @@ async function time(classes: string[][], jobs: number, prefix?: string[]): Promi
   return { ms, busyCores: (busyMs() - busyBeforeMs) / ms };
 }
 
-/** Not measured along with the time: sampling would slow only the runs that leave no core free. */
+/** This is a separate run, because sampling would slow down only the timed runs that leave no core free. */
 async function peakMegabytes(students: string[]): Promise<number> {
   const grader = startGrader(students, defaultJobs());
   let peakBytes = 0;
@@ -133,8 +120,7 @@ async function peakMegabytes(students: string[]): Promise<number> {
 
 /** Starts the command directly: npm and the set-up would only add to each start. */
 function startGrader(students: string[], jobs: number, prefix: string[] = []): ChildProcess {
-  const command = path.join(LIBRARY_ROOT, 'lib/dist/course/commands/grade.js');
-  const [program, ...args] = [...prefix, process.execPath, HEAP_FLAG, command];
+  const [program, ...args] = [...prefix, ...COMMANDS.grade.argv];
   args.push('--json', `--jobs=${jobs}`, ...students);
   return spawn(program, args, { stdio: ['ignore', 'pipe', 'ignore'] });
 }
@@ -146,7 +132,7 @@ async function fullMarks(grader: ChildProcess, expected: number): Promise<void> 
   if (solved < expected) throw new Error(`Only ${solved} of ${expected} got full marks.`);
 }
 
-/** A directory for each student. Exercise 4 is left out: its pods use several cores already. */
+/** Creates a directory for each student. Exercise 4 is left out, because it already uses several cores. */
 function withClass<T>(size: number, use: (students: string[]) => Promise<T>): Promise<T> {
   const solutions = EXERCISES.slice(0, 3).map(({ solution }) => path.join(LIBRARY_ROOT, solution!));
   if (!solutions.every(existsSync)) throw new Error('This benchmark needs solutions/.');
@@ -168,10 +154,7 @@ function median(values: number[]): number {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
-// Unlike a signal, an exit deletes the scratch directory.
+// The scratch directory is deleted on 'exit', which a fatal signal would skip.
 process.on('SIGINT', () => process.exit(130)).on('SIGTERM', () => process.exit(143));
 
-main().catch((error: Error) => {
-  console.error(`${error.message}\n\n${HELP}`);
-  process.exitCode = 2;
-});
+void command({ help: HELP, options: OPTIONS, errorCode: 2, run: measure });
