@@ -1,23 +1,23 @@
-// The list itself is JSON, so that the Python commands can read it too.
+// The list of notebooks. The list itself is JSON, so that the Python commands can read it too.
 import data from './manifest.json';
 
 export interface ManifestEntry {
   /** `03` for a lesson, `1` for an exercise. */
   number: string;
   kind: 'lesson' | 'exercise';
-  /** Relative to the course's directory. */
+  /** The notebook's path, relative to the course's directory. */
   file: string;
   /** The notebook from which an exercise is generated. */
   solution?: string;
-  /** What a reader would search for. The title is the lesson's claim. */
+  /** A few words that a reader would search for. The contents show them beside the title. */
   topic: string;
-  /** For one cell or check. */
+  /** The time limit for one cell or one check. */
   timeLimitSeconds: number;
   /** The heading of the part of the course that begins here. */
   section?: string;
-  /** The run that pages draw beside the title. `!` marks a refusal, `*` a loss. */
+  /** An ordering that the pages draw beside the title. `!` marks a rejection, and `*` a lost update. */
   beads?: string;
-  /** It's on the two-hour path. */
+  /** The lesson is on the two-hour path. */
   shortPath?: boolean;
   /** The contents list it after the core course, under "Optional lessons". */
   optional?: boolean;
@@ -28,5 +28,5 @@ export interface ManifestEntry {
 /** The lessons and exercises, in the order of the course. */
 export const manifest = data.notebooks as readonly ManifestEntry[];
 
-/** What today's notebooks carry as `metadata.lease_lab.format`. */
+/** The version of the notebook format, which each notebook records as `metadata.lease_lab.format`. */
 export const NOTEBOOK_FORMAT: number = data.format;
