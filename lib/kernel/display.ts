@@ -26,7 +26,8 @@ function inForm(bundle: Record<string, unknown>): Bundle {
     if (data instanceof Uint8Array) return [type, Buffer.from(data).toString('base64')];
     return [type, typeof data === 'string' && /[/+]json$/.test(type) ? JSON.parse(data) : data];
   });
-  return Object.fromEntries(entries);
+  // A value that JSON can't represent has to throw here, in its cell, and not in the kernel's thread.
+  return JSON.parse(JSON.stringify(Object.fromEntries(entries)));
 }
 
 const TYPES = {

@@ -26,10 +26,15 @@ export function describeError(error: unknown): CellError {
   try {
     const text = inspect(error);
     const { name, message } = error instanceof Error ? error : { name: 'Thrown', message: text };
-    return { ename: name, evalue: message, traceback: text.split('\n') };
+    return { ename: asString(name), evalue: asString(message), traceback: text.split('\n') };
   } catch {
     return describeError('a value that throws when it is shown');
   }
+}
+
+/** Code can assign any value to an error's name or message, but the protocol requires strings. */
+function asString(value: unknown): string {
+  return typeof value === 'string' ? value : inspect(value);
 }
 
 /** TypeScript's codes for a name that nothing declares. */

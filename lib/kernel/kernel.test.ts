@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { childrenOf, processes } from '../real/test/processes';
+import { ownTmpdir } from '../real/test/temporary';
 import { CELLS } from './test/cells';
 import { ENDLESS_CELLS } from './test/endless-cells';
 import { startKernel } from './test/kernel';
@@ -83,6 +85,36 @@ test("printing doesn't use a cell's fake timers", async () => {
   assert.match(output, /^begun\n/);
 });
 
+test('a UTF-8 character may be split across writes, on each stream separately', async () => {
+  const { output } = await kernel.run(`for (const byte of Buffer.from('é✓🔒')) {
+    process.stdout.write(Uint8Array.of(byte));
+    process.stderr.write(Uint8Array.of(byte));
+  }`);
+  assert.equal(output, 'éé✓✓🔒🔒');
+});
+
+test('an incomplete UTF-8 character is reported in the cell that wrote it', async () => {
+  assert.equal(
+    (await kernel.run('void process.stdout.write(Uint8Array.of(0xc3))')).output,
+    '\ufffd',
+  );
+  assert.equal((await kernel.run("console.log('next')")).output, 'next\n');
+});
+
+test('a write uses the encoding that it is given', async () => {
+  assert.equal((await kernel.run("void process.stdout.write('c3a9', 'hex')")).output, 'é');
+});
+
+test("an output that can't be sent as JSON fails its cell, and the kernel survives", async (t) => {
+  const own = await startKernel();
+  t.after(own.close);
+  const display = "(await import('tslab')).display.raw";
+  const { status, output } = await own.run(`${display}('application/json', { token: 1n } as any)`);
+  assert.equal(status, 'error');
+  assert.match(output, /BigInt/);
+  assert.equal((await own.run('1')).output, '1');
+});
+
 describe('the stop button ends a cell and keeps all names', () => {
   for (const [name, code] of Object.entries(ENDLESS_CELLS)) {
     test(name, async () => {
@@ -115,6 +147,18 @@ test('a kernel that ran out of memory says so when it is there again', async (t)
   t.after(own.close);
   await own.crash("const all: string[][] = []; for (;;) all.push(new Array(1_000).fill('x'));");
   assert.match((await own.run('1')).output, /^The kernel ran out of memory .*\n1$/);
+});
+
+test('the kernel exits with a message if it does not support the signature scheme', (t) => {
+  const file = join(ownTmpdir(t), 'connection.json');
+  writeFileSync(file, JSON.stringify({ key: 'secret', signature_scheme: 'hmac-unknown' }));
+  const args = [join(__dirname, 'main.js'), file];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    timeout: 30_000,
+  });
+  assert.match(stderr, /can't sign messages with the signature_scheme "hmac-unknown"/);
+  assert.equal(status, 1);
 });
 
 for (const killed of ['the kernel', 'Jupyter']) {

@@ -4,16 +4,17 @@ import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import { describeError } from './errors';
 import { Executor } from './execute';
-import type { Reply, Request, RequestType } from './messages';
-import { type SendReply, Sockets } from './sockets';
+import type { CommMessage, Header, Reply, Request, RequestType } from './messages';
+import { readConnectionFile, type SendReply, Sockets } from './sockets';
 import { Types } from './types';
 
 type Handlers = {
   [Type in RequestType]: (request: Request<Type>) => Reply<Type> | Promise<Reply<Type>>;
 };
 
+const connection = readConnectionFile(workerData);
 const types = new Types(process.cwd());
-const sockets = new Sockets(JSON.parse(readFileSync(workerData, 'utf8')));
+const sockets = new Sockets(connection);
 const executor = new Executor(parentPort!, types, sockets);
 
 const handlers: Handlers = {
@@ -79,20 +80,42 @@ const handlers: Handlers = {
   },
 };
 
-async function answer<Type extends RequestType>(
+/** Handles a message from a client. A message of an unknown type is ignored. */
+async function handleMessage(message: Request | CommMessage, reply: SendReply): Promise<void> {
+  if (isCommMessage(message)) handleCommMessage(message);
+  else if (Object.hasOwn(handlers, message.header.msg_type)) await handleRequest(message, reply);
+}
+
+function isCommMessage(message: Request | CommMessage): message is CommMessage {
+  return ['comm_open', 'comm_msg', 'comm_close'].includes(message.header.msg_type);
+}
+
+/** This kernel has no comm targets, so the protocol requires it to close every comm that is opened. */
+function handleCommMessage({ header, content: { comm_id } }: CommMessage): void {
+  publishStatus(header, 'busy');
+  if (header.msg_type === 'comm_open') {
+    sockets.publish(header, { type: 'comm_close', content: { comm_id, data: {} } });
+  }
+  publishStatus(header, 'idle');
+}
+
+async function handleRequest<Type extends RequestType>(
   request: Request<Type>,
   reply: SendReply,
 ): Promise<void> {
   const { header } = request;
   const type: Type = header.msg_type;
-  if (!Object.hasOwn(handlers, type)) return;
-  sockets.publish(header, { type: 'status', content: { execution_state: 'busy' } });
+  publishStatus(header, 'busy');
   try {
     reply(await handlers[type](request));
   } catch (error) {
     reply({ status: 'error', ...describeError(error) });
   }
-  sockets.publish(header, { type: 'status', content: { execution_state: 'idle' } });
+  publishStatus(header, 'idle');
+}
+
+function publishStatus(parent: Header, execution_state: 'busy' | 'idle'): void {
+  sockets.publish(parent, { type: 'status', content: { execution_state } });
 }
 
 // Jupyter's cursor counts code points, and JavaScript's offsets count UTF-16 units.
@@ -106,7 +129,7 @@ setInterval(() => {
 }, 1_000);
 
 let queue = Promise.resolve();
-function answerInTurn(request: Request, reply: SendReply): void {
-  queue = queue.then(() => answer(request, reply));
+function enqueueMessage(message: Request | CommMessage, reply: SendReply): void {
+  queue = queue.then(() => handleMessage(message, reply));
 }
-void sockets.open(answerInTurn, answer);
+void sockets.open(enqueueMessage, handleMessage);

@@ -1,6 +1,7 @@
 import { existsSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';
+import { StringDecoder } from 'node:string_decoder';
 import { clearInterval } from 'node:timers';
 import { Worker } from 'node:worker_threads';
 import type { CompiledCell } from './compile';
@@ -20,11 +21,21 @@ interface RunningCell extends TimerOwner {
   isOver: boolean;
 }
 
-// The real streams are never opened: Node would make them non-blocking, also for Jupyter.
-for (const name of ['stdout', 'stderr'] as const) {
+const STREAMS = ['stdout', 'stderr'] as const;
+/** A decoder keeps the first bytes of a UTF-8 character until a later write completes it. */
+const decoders = { stdout: new StringDecoder(), stderr: new StringDecoder() };
+
+function print(name: (typeof STREAMS)[number], text: string): void {
+  // JupyterLab would draw a box even for an empty text.
+  if (text) publish({ type: 'stream', content: { name, text } });
+}
+
+// The real streams are never opened, because Node would make them non-blocking for Jupyter as well.
+for (const name of STREAMS) {
   const write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
-    const text = Buffer.from(chunk as string).toString();
-    if (text) publish({ type: 'stream', content: { name, text } }); // an empty one would still draw a box
+    const encoding = typeof rest[0] === 'string' ? (rest[0] as BufferEncoding) : undefined;
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
+    print(name, decoders[name].write(bytes));
     const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done);
     return true;
@@ -101,6 +112,7 @@ function failCell(error: CellError): void {
 /** Says at once that a cell is over: an end by force drops all promises that wait. */
 function endCell(ended: RunningCell, outcome: Outcome): void {
   if (ended.isOver) return;
+  for (const name of STREAMS) print(name, decoders[name].end());
   progress.remove();
   post({ type: 'ended', ...outcome, shared: Object.keys(cells.names), defined: cells.defined });
   ended.isOver = true; // last, since an end by force may come in between

@@ -35,6 +35,12 @@ export interface Request<Type extends RequestType = RequestType> {
   receivedAtMs: number;
 }
 
+/** A client's message about a comm, which is a channel for widgets and extensions. It has no reply. */
+export interface CommMessage {
+  header: Header & { msg_type: 'comm_open' | 'comm_msg' | 'comm_close' };
+  content: { comm_id: string };
+}
+
 export type Reply<Type extends RequestType> = Exchanges[Type][1]['content'];
 
 /** A message to all clients. */
@@ -44,6 +50,7 @@ export type Output =
   | { type: 'execute_result'; content: Jupyter.IExecuteResultMsg['content'] }
   | { type: 'stream'; content: Jupyter.IStreamMsg['content'] }
   | { type: 'error'; content: Jupyter.IErrorMsg['content'] }
+  | { type: 'comm_close'; content: Jupyter.ICommCloseMsg['content'] }
   | Display;
 
 /** Run a cell, or fail the one that runs. */

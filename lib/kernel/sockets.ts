@@ -1,9 +1,10 @@
 import { createHmac, randomUUID, timingSafeEqual } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { Publisher, Reply, Router } from 'zeromq';
-import type { Header, Output, Request } from './messages';
+import type { CommMessage, Header, Output, Request } from './messages';
 
 export type SendReply = (content: object) => void;
-type OnRequest = (request: Request, reply: SendReply) => void;
+type OnMessage = (message: Request | CommMessage, reply: SendReply) => void;
 
 /** No limit to what waits, but not for ever when nobody listens any more. */
 const OPTIONS = { sendHighWaterMark: 0, linger: 1_000 };
@@ -11,6 +12,41 @@ const DELIMITER = '<IDS|MSG>';
 /** Header, parent header, metadata and content. Binary buffers may follow, unsigned. */
 const SIGNED_FRAMES = 4;
 const PRINT_EVERY_MS = 20;
+
+/** Python's names for hash functions, where Node has a different one. */
+const HASH_NAMES: Record<string, string> = { blake2b: 'blake2b512', blake2s: 'blake2s256' };
+
+/** The settings in the connection file that Jupyter writes for a kernel. */
+interface Connection {
+  transport: string;
+  ip: string;
+  [port: `${string}_port`]: number;
+  /** The key that signs messages. If it is empty, messages are not signed. */
+  key: string;
+  /** Node's name for the hash function in the file's `signature_scheme`. */
+  hash: string;
+}
+
+/**
+ * Reads a connection file, and returns its settings.
+ *
+ * @throws if Node can't sign messages with the file's `signature_scheme`
+ */
+export function readConnectionFile(file: string): Connection {
+  const { signature_scheme: scheme = 'hmac-sha256', ...settings } = JSON.parse(
+    readFileSync(file, 'utf8'),
+  );
+  const [, name = ''] = /^hmac-(.+)/.exec(scheme) ?? [];
+  const hash = HASH_NAMES[name] ?? name.replace('_', '-');
+  try {
+    if (settings.key) createHmac(hash, settings.key).digest();
+  } catch {
+    throw new Error(
+      `The kernel can't sign messages with the signature_scheme "${scheme}". Set Jupyter's Session.signature_scheme to "hmac-sha256".`,
+    );
+  }
+  return { ...settings, hash };
+}
 
 /** The five sockets of a kernel, and Jupyter's messages on them. */
 export class Sockets {
@@ -25,15 +61,14 @@ export class Sockets {
   #sent: Promise<unknown> = Promise.resolve();
   #printed: { parent: Header; content: { name: string; text: string } } | undefined;
 
-  /** @param connection what stands in the connection file that Jupyter writes */
-  constructor(private readonly connection: Record<string, string>) {}
+  constructor(private readonly connection: Connection) {}
 
   /** Starts to listen. `onControl` gets what can't wait until a cell has ended. */
-  async open(onShell: OnRequest, onControl: OnRequest): Promise<void> {
-    const { transport, ip, ...ports } = this.connection;
+  async open(onShell: OnMessage, onControl: OnMessage): Promise<void> {
+    const { transport, ip } = this.connection;
     for (const [name, socket] of Object.entries(this.#sockets)) {
       const separator = transport === 'ipc' ? '-' : ':';
-      await socket.bind(`${transport}://${ip}${separator}${ports[`${name}_port`]}`);
+      await socket.bind(`${transport}://${ip}${separator}${this.connection[`${name}_port`]}`);
     }
     // Not earlier: zeromq may fail to bind one socket while it reads another.
     const { shell, control, hb } = this.#sockets;
@@ -72,7 +107,7 @@ export class Sockets {
     if (last) this.#send(this.#sockets.iopub, [], last.parent, 'stream', last.content);
   }
 
-  async #read(socket: Router, onRequest: OnRequest): Promise<void> {
+  async #read(socket: Router, onMessage: OnMessage): Promise<void> {
     for await (const frames of socket) {
       const at = frames.findIndex((frame) => frame.toString() === DELIMITER);
       const [signature, ...rest] = frames.slice(at + 1);
@@ -84,7 +119,7 @@ export class Sockets {
       const type = header.msg_type.replace('_request', '_reply');
       const sender = frames.slice(0, at);
       const reply = (answer: object) => this.#send(socket, sender, header, type, answer);
-      onRequest({ header, metadata, content, receivedAtMs: performance.now() }, reply);
+      onMessage({ header, metadata, content, receivedAtMs: performance.now() }, reply);
     }
   }
 
@@ -104,8 +139,10 @@ export class Sockets {
   }
 
   #sign(parts: Buffer[]): string {
-    const hmac = createHmac('sha256', this.connection.key);
+    const { hash, key } = this.connection;
+    if (!key) return '';
+    const hmac = createHmac(hash, key);
     for (const part of parts) hmac.update(part);
-    return this.connection.key && hmac.digest('hex');
+    return hmac.digest('hex');
   }
 }

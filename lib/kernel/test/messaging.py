@@ -5,6 +5,7 @@ import unittest
 from datetime import timedelta
 from typing import Any
 
+from jupyter_client.manager import KernelManager
 from start import LIB, start
 
 Message = dict[str, Any]
@@ -26,6 +27,19 @@ def run_all(*cells: str, clock_offset_hours: int = 0, stop_on_error: bool = True
         request["header"]["date"] += timedelta(hours=clock_offset_hours)
         client.shell_channel.send(request)
     return [client.get_shell_msg(timeout=60)["content"] for _ in cells]
+
+
+def send_comm_message(msg_type: str, content: Message) -> list[tuple[str, Message]]:
+    """Sends a message that has no reply, and returns what the kernel published because of it."""
+    message = client.session.msg(msg_type, content)
+    client.shell_channel.send(message)
+    next_id = client.kernel_info()
+    published = []
+    while (each := client.get_iopub_msg(timeout=60))["parent_header"]["msg_id"] != next_id:
+        if each["parent_header"]["msg_id"] == message["header"]["msg_id"]:
+            published.append((each["msg_type"], each["content"]))
+    assert client.get_shell_msg(timeout=60)["parent_header"]["msg_id"] == next_id
+    return published
 
 
 class Messaging(unittest.TestCase):
@@ -64,6 +78,29 @@ class Messaging(unittest.TestCase):
     def test_buffers_are_not_signed(self) -> None:
         client.session.send(client.shell_channel.socket, "kernel_info_request", {}, buffers=[b"\x00\xff"])
         self.assertEqual(client.get_shell_msg(timeout=30)["msg_type"], "kernel_info_reply")
+
+    def test_a_comm_is_closed_as_soon_as_it_is_opened(self) -> None:
+        busy, idle = [("status", {"execution_state": state}) for state in ("busy", "idle")]
+        comm = {"comm_id": "first", "data": {}}
+        published = send_comm_message("comm_open", {**comm, "target_name": "jupyter.widget"})
+        self.assertEqual(published, [busy, ("comm_close", comm), idle])
+        for msg_type in ("comm_msg", "comm_close"):
+            self.assertEqual(send_comm_message(msg_type, comm), [busy, idle])
+
+    def test_messages_are_signed_with_the_scheme_of_the_connection_file(self) -> None:
+        for scheme in ("hmac-sha512", "hmac-sha3_256", "hmac-blake2b"):
+            own = KernelManager(kernel_name="tslab")
+            own.session.signature_scheme = scheme
+            own.start_kernel()
+            self.addCleanup(own.shutdown_kernel, now=True)
+            own_client = own.client()
+            self.addCleanup(own_client.stop_channels)
+            self.assertEqual(own_client.kernel_info(reply=True, timeout=15)["content"]["status"], "ok")
+
+    def test_the_name_and_value_of_an_error_are_always_strings(self) -> None:
+        for value, text in [("7", "7"), ("undefined", "undefined"), ("{ a: 1 }", "{ a: 1 }"), ("7n", "7n")]:
+            reply, _ = execute(f"throw Object.assign(new Error(), {{ name: {value}, message: {value} }})")
+            self.assertEqual((reply["ename"], reply["evalue"]), (text, text))
 
     def test_code_is_incomplete_only_if_another_line_could_fix_it(self) -> None:
         samples = {
