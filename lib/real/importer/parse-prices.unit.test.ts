@@ -17,6 +17,10 @@ test('a file as editors and spreadsheets save it gives the same prices', () => {
     'product;price\nthé;4,50',
     'product,price\n"thé",4.5',
     'product,price\nthé,$4.50',
+    'product,price\nthé,4.50E+00',
+    'product;price\nthé;4,500000e+00',
+    'product,price\nthé,45E-1',
+    'product,price,"stock\r\nlevel"\r\nthé,4.50,"3\r\n\r\n""boxes"", 2 bags"\r\n',
     'product,price\nthé,"4,50 €"',
     '\ufeff"Product", Price \r\n\r\n thé , 4.50\r\n,\r\n',
     'Store 17\r\rprice\tstock\tproduct\r4.50\t3\tthé',
@@ -38,8 +42,13 @@ test('what could be misread is refused with file and line', () => {
     ['tea,1.234', 'write the price "1.234"'],
     ['tea,-4.50', 'write the price'],
     ['tea,free', 'write the price'],
+    ['tea,4.505E+00', 'write the price'],
+    ['tea,4.00638E+12', 'write the price'],
+    ['tea,1E+999', 'write the price'],
+    ['"tea,4.50\ncoffee,7.90\nnails 2",0.10', 'quotation mark'],
+    ['"tea,4.50\n"coffee",7.90', 'quotation mark'],
     ['"tea,4.50', 'quotation mark'],
-    ['Total,3.60', 'a total is no product'],
+    ['Total,3.60', 'a total is not a product'],
     ['soap,1', '"soap" has a price already'],
   ]) {
     const message = new RegExp(`^data/monday.csv, line 4: .*${reason}`);
@@ -47,6 +56,19 @@ test('what could be misread is refused with file and line', () => {
   }
   assert.throws(() => parse('tea,4.50'), /line 1: the header/);
   assert.throws(() => parse('product,price\n'), /line 1: no prices/);
+});
+
+test('a quoted line break is part of its field, and later lines keep their numbers', () => {
+  const file = 'product,price\r\n"green\r\ntea",4.50\r\nsoap,3.60\r\n';
+  assert.deepEqual(parse(file), { 'green\ntea': 450, soap: 360 });
+  assert.throws(() => parse(`${file}sugar,free`), /line 5: write the price/);
+});
+
+test('a price in scientific notation is read to the cent', () => {
+  const property = fc.property(fc.nat(), (cents) => {
+    assert.deepEqual(parse(`product,price\ntea,${(cents / 100).toExponential()}`), { tea: cents });
+  });
+  fc.assert(property, { seed: 17 });
 });
 
 test('a price survives the way that its country writes it', () => {
