@@ -1,5 +1,13 @@
 import type { Queries } from '../servers/database';
-import type { PriceFile } from './price-file';
+
+/** A price file that a store has uploaded. */
+export interface PriceFile {
+  file: string;
+  /** Its place in the order of the store's uploads. */
+  upload: number;
+  /** In cents. */
+  prices: Record<string, number>;
+}
 
 /** How an import ended. Only `imported` has changed what customers see. */
 export type Outcome =

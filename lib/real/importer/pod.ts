@@ -1,6 +1,5 @@
-import type { FreezePoint, Metrics, Outcome } from './import-file';
+import type { FreezePoint, Metrics, Outcome, PriceFile } from './import-file';
 import type { ImporterName } from './importers';
-import type { PriceFile } from './price-file';
 
 /** What a pod is told. */
 export interface PodSettings {

@@ -1,14 +1,6 @@
 import { host } from './host';
+import type { PriceFile } from './import-file';
 import { parsePrices } from './parse-prices';
-
-/** A price file that a store has uploaded. */
-export interface PriceFile {
-  file: string;
-  /** Its place in the order of the store's uploads. */
-  upload: number;
-  /** In cents. */
-  prices: Record<string, number>;
-}
 
 export const DAYS = ['monday', 'tuesday'] as const;
 export type Day = (typeof DAYS)[number];
