@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { runFreeze } from './freeze';
 import { host } from './host';
-import { startPodTask } from './pod-task';
+import { startPodTask } from './pod';
 import { type ImporterTest, openImporterTest } from './importer-test';
 import { brokenImporters, type ImporterName, rightImporters } from './importers';
 import type { Database } from '../servers/database';

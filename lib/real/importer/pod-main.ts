@@ -1,8 +1,7 @@
 // A pod's process: imports one price file, and prints a line of JSON for each message.
 import { writeSync } from 'node:fs';
 import { openDatabase } from '../servers/postgres';
-import type { PodSettings } from './pod';
-import { runPod } from './run-pod';
+import { type PodSettings, runPod } from './pod';
 
 async function main(url: string, settings: PodSettings): Promise<void> {
   const connection = await openDatabase(url).connect();

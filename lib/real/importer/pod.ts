@@ -1,5 +1,13 @@
-import type { FreezePoint, Metrics, Outcome, PriceFile } from './import-file';
-import type { ImporterName } from './importers';
+import type { Queries } from '../servers/database';
+import {
+  type FreezePoint,
+  importFile,
+  type Metrics,
+  type Outcome,
+  podHere,
+  type PriceFile,
+} from './import-file';
+import { type ImporterName, importerNamed } from './importers';
 
 /** What a pod is told. */
 export interface PodSettings {
@@ -36,7 +44,7 @@ export interface Pod {
   end(): Promise<void>;
 }
 
-export type PodNews =
+type PodNews =
   | { type: 'started' | 'frozen' | 'resumed' }
   | ({ type: 'event' } & PodEvent)
   | { type: 'done'; outcome: Outcome | 'failed' };
@@ -79,4 +87,93 @@ export function podOf({ messages, resume, finished, end }: PodControls): Pod {
     events: () => messages().filter((message) => message.type === 'event'),
     end,
   };
+}
+
+interface PodHooks {
+  report(message: PodMessage): void;
+  /** Returns, or settles, when the pod may go on. */
+  freeze(): unknown;
+}
+
+/** A frozen transaction keeps its row locked, and only this timeout frees it. */
+const BEGIN = `BEGIN; SET LOCAL idle_in_transaction_session_timeout = '3 s'`;
+
+/** What a pod does, be it a process or a task: imports one file, and reports each step. */
+export async function runPod(db: Queries, settings: PodSettings, hooks: PodHooks): Promise<void> {
+  const { name, store, file, clockMs, freezeAt, importer } = settings;
+  const inTransaction = freezeAt === 'in-transaction';
+  const freezePoint = inTransaction ? 'between-batches' : freezeAt;
+  let wasFrozen = false;
+
+  const pod = podHere(db, name, at);
+  pod.now = () => new Date(Date.now() + clockMs);
+  pod.log = async (event) => {
+    const sql = 'SELECT file, fence::text FROM store_catalogue WHERE store_id = $1';
+    const [row] = await db.query(sql, [store]);
+    const catalogue = { file: row.file, fence: row.fence };
+    report({ type: 'event', ...event, token: String(event.token), catalogue });
+  };
+
+  function report(news: PodNews): void {
+    hooks.report({ ...news, metrics: { ...pod.metrics } });
+  }
+
+  async function at(point: FreezePoint): Promise<void> {
+    if (inTransaction && point === 'after-acquire') await db.query(BEGIN);
+    if (inTransaction && point === 'before-release') await db.query('COMMIT');
+    if (point !== freezePoint || wasFrozen) return;
+    wasFrozen = true;
+    report({ type: 'frozen' });
+    await hooks.freeze();
+    report({ type: 'resumed' });
+  }
+
+  report({ type: 'started' });
+  const run = importerNamed(importer).import ?? importFile;
+  const outcome = await run(pod, store, file).catch(() => 'failed' as const);
+  report({ type: 'done', outcome });
+}
+
+/** Starts a pod as a task that waits where it's to freeze. A page has no processes. */
+export async function startPodTask(db: Queries, settings: PodSettings): Promise<Pod> {
+  if (settings.freezeAt === 'in-transaction') {
+    throw new Error(
+      "A pod can't be frozen inside a transaction here, because all pods in a page share one database connection. Use another freeze point, or run this in JupyterLab.",
+    );
+  }
+  const messages: PodMessage[] = [];
+  const frozen = signal();
+  const resumed = signal();
+  let isEnded = false;
+  // A task can't be killed, but it can be kept from the database.
+  const query: Queries['query'] = (sql, values) =>
+    isEnded
+      ? Promise.reject(new Error("This pod has been stopped, so it can't send any more queries."))
+      : db.query(sql, values);
+
+  const finished = runPod({ query }, settings, {
+    report: (message) => messages.push(message),
+    freeze() {
+      frozen.send();
+      return resumed.received;
+    },
+  });
+  if (settings.freezeAt) await Promise.race([frozen.received, finished]);
+
+  return podOf({
+    messages: () => messages,
+    resume: async () => resumed.send(),
+    finished: () => finished,
+    async end() {
+      isEnded = true;
+      resumed.send();
+      await finished;
+    },
+  });
+}
+
+function signal(): { send(): void; received: Promise<void> } {
+  let send!: () => void;
+  const received = new Promise<void>((resolve) => (send = resolve));
+  return { send, received };
 }
