@@ -1,6 +1,6 @@
 // Takes the place of `real/importer/host.ts`. Pods are tasks that wait, not processes that are frozen.
 import type { Host } from '../../../real/importer/host';
-import { startPodTask } from '../../../real/importer/pod-task';
+import { startPodTask } from '../../../real/importer/pod';
 import { openDatabase, startPostgres } from './postgres';
 
 /** In base64, by path. The bundler fills it in. */
