@@ -9,7 +9,7 @@ import {
   describeSyntaxError,
   STOPPED,
 } from './errors';
-import { type CellRequest, History } from './history';
+import { type CellRequest, cellsInRequest, History, readSavedCells } from './history';
 import type {
   CellEnded,
   FromMain,
@@ -22,7 +22,6 @@ import type {
 } from './messages';
 import type { DeclaredName } from './names';
 import type { Outline } from './outline';
-import { cellsInRequest, readSavedCells } from './saved-cells';
 import type { Sockets } from './sockets';
 import { stopMainThread } from './stop';
 import { CellSyntaxError } from './syntax-error';

@@ -1,6 +1,7 @@
+import { readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
 import { wordsOf } from './names';
 import type { Outline } from './outline';
-import type { SavedCells } from './saved-cells';
 
 /** A request to run a cell. Times are by `Date.now()`, so that they compare with a file's. */
 export interface CellRequest {
@@ -157,4 +158,44 @@ function editedSource(
 function importOf(name: string, source: string): string | undefined {
   const statements: string[] = source.match(/^\s*import\b[^;'"]*['"].*?['"]/gm) ?? [];
   return statements.find((statement) => wordsOf(statement).has(name))?.trim();
+}
+
+export interface SavedCells {
+  savedAtMs: number;
+  /** The code of each cell, by the cell's id. It is empty for a Markdown or raw cell. */
+  code: Map<string, string>;
+}
+
+interface SavedCell {
+  id: string;
+  cell_type: string;
+  source: string | string[];
+}
+
+/** Reads the code that a client has sent with its request, which is newer than any earlier run. */
+export function cellsInRequest(codeOfCells: unknown): SavedCells | undefined {
+  if (typeof codeOfCells !== 'object' || codeOfCells === null) return undefined;
+  const entries = Object.entries(codeOfCells).map(([id, code]) => [id, String(code)] as const);
+  return { savedAtMs: Infinity, code: new Map(entries) };
+}
+
+/**
+ * Reads the notebook that this kernel was started for. Most clients send only the cells that are
+ * run, so the saved file is then the only evidence that a cell was edited afterwards.
+ *
+ * @returns `undefined` if Jupyter didn't name a file, or if the file can't be read at the moment
+ */
+export function readSavedCells(folder: string): SavedCells | undefined {
+  const session = process.env.JPY_SESSION_NAME;
+  if (!session) return undefined;
+  const file = path.join(folder, path.basename(session));
+  try {
+    const savedAtMs = statSync(file).mtimeMs;
+    const cells: SavedCell[] = JSON.parse(readFileSync(file, 'utf8')).cells;
+    const codeOf = ({ cell_type, source }: SavedCell): string =>
+      cell_type === 'code' ? [source].flat().join('') : '';
+    return { savedAtMs, code: new Map(cells.map((cell) => [cell.id, codeOf(cell)])) };
+  } catch {
+    return undefined;
+  }
 }

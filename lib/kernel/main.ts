@@ -5,13 +5,11 @@ import { StringDecoder } from 'node:string_decoder';
 import { clearInterval } from 'node:timers';
 import { Worker } from 'node:worker_threads';
 import type { CompiledCell } from './compile';
-import { bundleOf, tslab } from './display';
-import { describeError, STOPPED, type CellError } from './errors';
+import { bundleOf, ProgressLine, tslab } from './display';
+import { describeError, showLinesOfCells, STOPPED, type CellError } from './errors';
 import type { FromMain, Outcome, Output, ToMain } from './messages';
-import { ProgressLine } from './progress';
 import { Cells } from './run';
-import { showLinesOfCells } from './stacks';
-import { makeTimersStoppable, type TimerOwner } from './timers';
+import { makeTimersStoppable, type TimerOwner } from './stop';
 
 // The program that Jupyter starts: `node main.js CONNECTION_FILE`. This thread runs cells and does
 // nothing else. `kernel.ts` talks to Jupyter in a thread of its own, so it answers at any time.

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { types } from 'node:util';
 import vm from 'node:vm';
-import { addSourceMaps } from './stacks';
+import { addSourceMaps } from './errors';
 
 /** Loads what cells import: packages, and TypeScript files beside the notebook. */
 export class Modules {

@@ -2,10 +2,9 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
 import type { CompiledCell } from './compile';
-import { STOPPED } from './errors';
+import { addSourceMaps, STOPPED } from './errors';
 import { metaOf, Modules } from './modules';
 import { wordsOf } from './names';
-import { addSourceMaps } from './stacks';
 
 /**
  * Runs the cells of one notebook, one after another, with shared names. Needs no Jupyter, and no

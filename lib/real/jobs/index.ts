@@ -1,3 +1,1 @@
-export { blockEventLoop } from './block-event-loop';
-export { EmailService } from './email-service';
-export { QueueRecording, type QueueWorker } from './queue-recording';
+export { blockEventLoop, EmailService, QueueRecording, type QueueWorker } from './queue-recording';

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { LIBRARY_ROOT } from '../../root';
-import { isClosedToPostgres } from './root';
+import { isClosedToPostgres } from './postgres-user';
 
 /** A package of conda-forge. */
 export interface CondaPackage {

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import type { ClientBase } from 'pg';
 import type { Database, Queries } from './database';
 import { requireProgram } from './programs';
-import { isClosedToPostgres } from './root';
+import { isClosedToPostgres } from './postgres-user';
 import { freePort, startServer, type Server } from './server';
 
 /** PostgreSQL refuses to run as root. Without a password, anybody could run programs through it. */

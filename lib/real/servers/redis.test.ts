@@ -6,8 +6,7 @@ import { test } from 'node:test';
 import { childCommands } from '../test/processes';
 import { ownTmpdir } from '../test/temporary';
 import { howToGet, locateProgram } from './programs';
-import { startRedis } from './redis';
-import { startRedisWithClock } from './redis-clock';
+import { startRedis, startRedisWithClock } from './redis';
 
 test('Redis wants its password, which the list of processes does not show', async (t) => {
   const redis = await startRedis();
