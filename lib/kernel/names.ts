@@ -1,34 +1,73 @@
+// Finds the names that a cell declares. The kernel parses cells with oxc and the pages with acorn,
+// and both parsers produce ESTree nodes, so the functions here accept the nodes of either.
+import type * as acorn from 'acorn';
+import type * as oxc from 'oxc-parser';
+
+/** A name that a cell declares at its top level. */
 export interface DeclaredName {
   name: string;
-  /** Later cells may assign to a `let`; a `type` is gone when the cell runs. */
+  /** Later cells may assign to a `let`. A `type` doesn't exist at run time. */
   kind: 'const' | 'let' | 'type';
 }
 
+/** Returns a `DeclaredName`. */
 export const named = (name: string, kind: DeclaredName['kind']): DeclaredName => ({ name, kind });
 
-/** The names that a statement declares, exported or not. Only declarations have what is read here. */
-export function declaredNames(statement: any): DeclaredName[] {
-  const { type, kind, declarations, id } = statement.declaration ?? statement;
-  if (declarations) {
-    const names: string[] = declarations.flatMap((each: any) => boundNames(each.id));
-    return names.map((name) => named(name, /^(let|var)$/.test(kind) ? 'let' : 'const'));
+/** Returns the names that a statement declares, whether or not it exports them. Imports are left out. */
+export function declaredNames(statement: oxc.Node | acorn.AnyNode): DeclaredName[] {
+  switch (statement.type) {
+    case 'ExportNamedDeclaration':
+    case 'ExportDefaultDeclaration':
+      return statement.declaration ? declaredNames(statement.declaration) : [];
+    case 'VariableDeclaration': {
+      const kind = statement.kind === 'let' || statement.kind === 'var' ? 'let' : 'const';
+      return statement.declarations
+        .flatMap(({ id }) => boundNames(id))
+        .map((name) => named(name, kind));
+    }
+    case 'FunctionDeclaration':
+    case 'ClassDeclaration':
+    case 'TSDeclareFunction':
+    case 'TSEnumDeclaration':
+    case 'TSImportEqualsDeclaration':
+    case 'TSModuleDeclaration':
+      return statement.id?.type === 'Identifier' ? [named(statement.id.name, 'const')] : [];
+    case 'TSInterfaceDeclaration':
+    case 'TSTypeAliasDeclaration':
+      return [named(statement.id.name, 'type')];
+    default:
+      return [];
   }
-  return id?.name ? [named(id.name, /^TS(Interface|TypeAlias)/.test(type) ? 'type' : 'const')] : [];
 }
 
-/** The names in a pattern such as `{ a, b: [c, ...d], e = 1 }`. */
-export function boundNames(pattern: any): string[] {
-  if (!pattern) return [];
-  if (pattern.name) return [pattern.name];
-  const { left, argument, value, properties, elements } = pattern;
-  return (properties ?? elements ?? [left ?? argument ?? value]).flatMap(boundNames);
+/** Returns the names that a pattern binds. For `{ a, b: [c, ...d], e = 1 }`, they are a, c, d and e. */
+export function boundNames(pattern: oxc.Node | acorn.AnyNode | null): string[] {
+  switch (pattern?.type) {
+    case 'Identifier':
+      return [pattern.name];
+    case 'ObjectPattern':
+      return pattern.properties.flatMap(boundNames);
+    case 'Property':
+      return boundNames(pattern.value);
+    case 'ArrayPattern':
+      return pattern.elements.flatMap(boundNames);
+    case 'AssignmentPattern':
+      return boundNames(pattern.left);
+    case 'RestElement':
+      return boundNames(pattern.argument);
+    default:
+      return []; // A hole in an array pattern, as in `[, b]`, binds nothing.
+  }
 }
 
-/** All words of a text that could be names. */
+/** Returns every word of a text that could be an identifier, including those in strings and comments. */
 export const wordsOf = (text: string): Set<string> =>
   new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
 
-/** `$declare({ a: [() => a, ($v) => { a = $v }] });` lets other cells read and assign names. */
+/**
+ * Returns the statement that shares a cell's names with other cells. It passes a getter for each name,
+ * and also a setter for a `let`, as in `$declare({ a: [() => a, ($v) => { a = $v }] });`.
+ */
 export function declareCall(names: DeclaredName[]): string {
   const accessors = names.map(({ name, kind }) => {
     if (kind === 'type') return '';
