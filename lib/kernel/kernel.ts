@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
+import { LIBRARY_ROOT } from '../root';
 import { describeError } from './errors';
 import { Executor } from './execute';
 import type { CommMessage, Header, Reply, Request, RequestType } from './messages';
@@ -19,13 +20,13 @@ const executor = new Executor(parentPort!, types, sockets);
 
 const handlers: Handlers = {
   kernel_info_request() {
-    const ours = JSON.parse(readFileSync(path.join(__dirname, '../../../package.json'), 'utf8'));
+    const course = JSON.parse(readFileSync(path.join(LIBRARY_ROOT, 'package.json'), 'utf8'));
     const { version } = require('typescript');
     return {
       status: 'ok',
       protocol_version: '5.3',
       implementation: 'lease-lab',
-      implementation_version: ours.version,
+      implementation_version: course.version,
       language_info: {
         codemirror_mode: 'typescript',
         file_extension: '.ts',
