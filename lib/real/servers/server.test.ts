@@ -10,7 +10,7 @@ import { ownTmpdir } from '../test/temporary';
 import { openDatabase, startPostgres } from './postgres';
 import { startServer } from './server';
 
-test('when we are killed, no process, folder or shared memory is left, even of frozen servers', async () => {
+test('killing the parent leaves no process, directory or shared memory, even of frozen servers', async () => {
   const folder = mkdtempSync('/tmp/everything-');
   chmodSync(folder, 0o711);
   const parent = spawn(process.execPath, [join(__dirname, '../test', 'everything.js')], {
@@ -57,7 +57,7 @@ test('PostgreSQL starts under a private TMPDIR, and wants its password', async (
   assert.deepEqual(listens, [{ address: '127.0.0.1', socket: '' }]);
 });
 
-test('without a directory of its own a server does not start, or it would remove ours', async (t) => {
+test('a server does not start without its own directory, so its watchdog cannot remove another one', async (t) => {
   const before = process.cwd();
   t.after(() => process.chdir(before));
   process.chdir(ownTmpdir(t));
@@ -66,9 +66,9 @@ test('without a directory of its own a server does not start, or it would remove
   await assert.rejects(start, /Redis didn't start.*mktemp/s);
 });
 
-test('a program that does not start is quoted', async () => {
+test('the error for a program that does not start quotes its last output', async () => {
   const command = ['sh', '-c', 'echo no such disk; exit 1'];
   await assert.rejects(startServer({ name: 'Redis', command, ready: /Ready/ }), {
-    message: "Redis didn't start. Its last words:\nno such disk",
+    message: "Redis didn't start. Its last output was:\nno such disk",
   });
 });

@@ -7,69 +7,97 @@ import { setTimeout } from 'node:timers/promises';
 
 /** How to start a program. */
 export interface ServerOptions {
-  /** What messages call it. A second server of the same name ends the first. */
+  /** The server's name in messages. Starting a second server with the same name ends the first. */
   name: string;
-  /** The program and its arguments. It starts in a new folder of its own. */
+  /** The program and its arguments. It runs in a new temporary directory. */
   command: string[];
-  /** What it prints when it's ready, or a probe that's repeated until it succeeds. */
+  /** The line that the program prints when it is ready, or a probe to repeat until it succeeds. */
   ready: RegExp | (() => Promise<boolean>);
   env?: Record<string, string>;
-  /** The signal that ends it: `KILL`, unless it has something to tidy up. */
+  /** The signal that ends the program. Use `QUIT` if it has to clean up. The default is `KILL`. */
   endWith?: 'KILL' | 'QUIT';
 }
 
 /**
- * Only we hold pipe 3 open. It closes when we end, even if we're killed, and then the waiting shell
- * ends the program. `CONT` comes first because a frozen process can't follow other signals.
+ * This script runs a program in a new temporary directory, and cleans up after it. Its `$0` is the
+ * signal that ends the program, and its other arguments are the command.
+ *
+ * A watchdog in the background waits for file descriptor 3 to close. Only this Node process holds the
+ * other end of that pipe, so the pipe closes when the process exits, even if it was killed. The
+ * watchdog then resumes the program, because a frozen process can't handle a signal, and tells it to
+ * end. A second later, it kills the program if necessary and removes the directory.
+ *
+ * `exec` replaces the shell with the program, so the shell's process id is also the program's.
  */
-const RUN = `
-directory=$(mktemp -d "\${TMPDIR:-/tmp}/lease-lab-XXXXXX") && cd "$directory" || exit
-(cat <&3; kill -s CONT $$; kill -s "$0" $$; sleep 1; kill -s KILL $$; rm -rf "$PWD") >/dev/null 2>&1 &
+const RUN_WITH_WATCHDOG = `
+end_signal=$0
+program_pid=$$
+
+temporary_directory=$(mktemp -d "\${TMPDIR:-/tmp}/lease-lab-XXXXXX") || exit
+cd "$temporary_directory" || exit
+absolute_temporary_directory=$PWD
+
+(
+  cat <&3
+  kill -s CONT "$program_pid"
+  kill -s "$end_signal" "$program_pid"
+  sleep 1
+  kill -s KILL "$program_pid"
+  rm -rf "$absolute_temporary_directory"
+) >/dev/null 2>&1 &
+
 exec "$@" 3<&-`;
 
-const STARTS_WITHIN_MS = 60_000;
+/** The file descriptor of the pipe that the watchdog waits on. */
+const WATCHDOG_PIPE = 3;
+const START_TIMEOUT_MS = 60_000;
 const running = new Map<string, Server>();
 
-/** Starts a program, waits until it's ready, and ends it when we end, however we end. */
+/** Starts a program, and returns it once it is ready. It ends when this process exits or is killed. */
 export async function startServer(options: ServerOptions): Promise<Server> {
   const { name, command, ready, env, endWith = 'KILL' } = options;
   if (process.platform === 'win32') throw new Error(`${name} needs Linux or macOS, or WSL.`);
   await running.get(name)?.end();
 
-  const child = spawn('sh', ['-c', RUN, endWith, ...command], {
-    // In a group of its own: what ends our group must leave the waiting shell alive.
+  const child = spawn('sh', ['-c', RUN_WITH_WATCHDOG, endWith, ...command], {
+    // The watchdog needs its own process group, so that it survives a signal to this one.
     detached: true,
     env: { ...process.env, ...env },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
   const server = new Server(name, child);
   running.set(name, server);
-  const isLate = setTimeout(STARTS_WITHIN_MS, undefined, { ref: false });
+  const timeout = setTimeout(START_TIMEOUT_MS, undefined, { ref: false });
   const isReady = ready instanceof RegExp ? server.line(ready) : server.poll(ready);
-  if (await Promise.race([isReady, isLate])) return server;
+  if (await Promise.race([isReady, timeout])) return server;
   await server.end();
-  throw new Error(`${name} didn't start. Its last words:\n${server.lines.slice(-3).join('\n')}`);
+  throw new Error(
+    `${name} didn't start. Its last output was:\n${server.lines.slice(-3).join('\n')}`,
+  );
 }
 
-/** A directory that only this user can enter. Like a server's own, it goes however we end. */
+/**
+ * Creates a directory that only this user can enter, and returns its path and a function that removes
+ * it. It is the directory of an idle program, so a watchdog also removes it if this process is killed.
+ */
 export async function createPrivateDirectory(
   name: string,
 ): Promise<{ path: string; remove(): Promise<void> }> {
-  const keeper = await startServer({
+  const placeholder = await startServer({
     name: `The directory of ${name}`,
     command: ['sh', '-c', 'pwd; exec sleep 2000000000'],
     ready: /^\//,
   });
-  return { path: (await keeper.line(/^\//))!, remove: () => keeper.end() };
+  return { path: (await placeholder.line(/^\//))!, remove: () => placeholder.end() };
 }
 
 /** A program that `startServer` has started. */
 export class Server {
-  /** What it has printed. */
+  /** The lines that the program has printed to stdout and stderr. */
   readonly lines: string[] = [];
-  private readonly news = new EventEmitter().setMaxListeners(0);
+  private readonly events = new EventEmitter().setMaxListeners(0);
   private readonly ended: Promise<unknown>;
-  private isOver = false;
+  private isClosed = false;
 
   constructor(
     private readonly name: string,
@@ -78,68 +106,68 @@ export class Server {
     for (const input of [child.stdout!, child.stderr!]) {
       createInterface({ input }).on('line', (line) => {
         this.lines.push(line);
-        this.news.emit('news');
+        this.events.emit('change');
       });
     }
-    child.stdio[3]!.on('error', () => {});
-    this.ended = once(child, 'exit').then(() => this.letGo());
+    child.stdio[WATCHDOG_PIPE]!.on('error', () => {});
+    this.ended = once(child, 'exit').then(() => this.triggerWatchdog());
     child.once('close', () => {
-      this.isOver = true;
-      this.news.emit('news');
+      this.isClosed = true;
+      this.events.emit('change');
     });
   }
 
-  /** Waits for a line that matches; `undefined` if the program ends without one. */
+  /** Returns the first line that matches, waiting if necessary, or `undefined` if the program ends first. */
   async line(pattern: RegExp): Promise<string | undefined> {
     for (;;) {
       const found = this.lines.find((line) => pattern.test(line));
-      if (found !== undefined || this.isOver) return found;
-      await once(this.news, 'news');
+      if (found !== undefined || this.isClosed) return found;
+      await once(this.events, 'change');
     }
   }
 
-  /** Repeats a probe until it succeeds; `false` if the program ends first. */
+  /** Repeats a probe, and returns `true` when it succeeds or `false` if the program ends first. */
   async poll(probe: () => Promise<boolean>): Promise<boolean> {
-    while (!this.isOver) {
+    while (!this.isClosed) {
       if (await probe().catch(() => false)) return true;
       await setTimeout(50);
     }
     return false;
   }
 
-  /** Lets it go on after a `SIGSTOP`. */
+  /** Resumes the program after a `SIGSTOP`. */
   resume(): void {
     this.child.kill('SIGCONT');
   }
 
-  /** Ends it at once, as a crash does. Its folder goes too. */
+  /** Ends the program immediately, as a crash would. Its directory is removed a second later. */
   async end(): Promise<void> {
-    this.letGo();
+    this.triggerWatchdog();
     await this.ended;
   }
 
-  /** What to throw if a request failed with `error`: a sentence, if the server has ended. */
+  /** Returns the error to throw for a failed request: an explanation if the server has ended, or else `error`. */
   async explain(error: unknown): Promise<unknown> {
-    // The connection breaks a moment before the process is gone, on a busy machine a long one.
+    // The connection breaks before the process exits, and on a busy machine the gap can be seconds.
     const isAlive = setTimeout(5_000, true, { ref: false });
     if (await Promise.race([this.ended, isAlive])) return error;
     return new Error(`${this.name} has ended. Run the cell that starts it again, then this one.`);
   }
 
-  private letGo(): void {
-    this.child.stdio[3]!.destroy();
+  private triggerWatchdog(): void {
+    this.child.stdio[WATCHDOG_PIPE]!.destroy();
   }
 }
 
-// Outgoing connections get ports above 32,000, so none of them takes ours before the server does.
+// Outgoing connections get ports above 32,000, so they can't take a port before its server starts.
 let lastPort = 20_000;
 
-/** A port of 127.0.0.1 that nothing listens on, another one each time. */
+/** Returns an unused TCP port of 127.0.0.1. Each call returns a different port. */
 export async function freePort(): Promise<number> {
   const port = ++lastPort;
   const probe = createServer();
-  // We hold its UDP twin until we end. So no other process of the course takes the port while our
-  // server isn't there yet.
+  // The UDP port with the same number stays bound until this process exits. That reserves the number,
+  // so another process of the course can't choose it before the server has started.
   const claim = createSocket('udp4').unref();
   try {
     await once(claim.bind(port, '127.0.0.1'), 'listening');
