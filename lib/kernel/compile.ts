@@ -4,25 +4,25 @@ import { moduleRunnerTransformSync, transformSync } from 'oxc-transform';
 import { boundNames, type DeclaredName, declareCall, declaredNames, named } from './names';
 import { CellSyntaxError } from './syntax-error';
 
-/** A cell as JavaScript. It's plain data: compile it in one process, run it in another. */
+/** A cell as JavaScript. It is plain data, so one process can compile it and another can run it. */
 export interface CompiledCell {
-  /** The body of a strict async function. It needs what `run.ts` puts around it. */
+  /** The body of a strict async function. It calls helpers such as `$import`, which `run.ts` provides. */
   code: string;
-  /** What the cell declares at its top level, for later cells. */
+  /** The names that the cell declares at its top level, which later cells can use. */
   names: DeclaredName[];
   /** Source map from `code` to the cell. */
   map: object;
 }
 
 /**
- * Compiles a TypeScript cell: types go, imports become calls, and the cell's names and its last
- * value are handed on. Types aren't checked.
+ * Compiles a TypeScript cell to JavaScript, without checking its types. Imports become calls, and
+ * further calls pass the cell's names and the value of its last expression to the kernel.
  *
  * @throws SyntaxError with the line in its message, if the text isn't TypeScript.
  */
 export function compileCell(source: string): CompiledCell {
   const { program, module, errors } = parseSync('cell.ts', source, { sourceType: 'module' });
-  refuse(errors, source);
+  throwFirstError(errors, source);
   const imported = module.staticImports.flatMap(({ entries }) => entries);
   const names = [
     ...imported.map(({ localName, isType }) => named(localName.value, isType ? 'type' : 'const')),
@@ -34,10 +34,13 @@ export function compileCell(source: string): CompiledCell {
     void text.appendLeft(start, `${call}((`).appendRight(end, '))');
   const last = program.body.at(-1);
   if (last?.type === 'ExpressionStatement') wrap('$result', last.expression);
-  const refuseNew = (part: Span) =>
-    refuse([{ message: "Node can't run decorators or `accessor` yet", labels: [part] }], source);
+  const rejectUnsupported = (part: Span) =>
+    throwFirstError(
+      [{ message: "Node can't run decorators or `accessor` yet", labels: [part] }],
+      source,
+    );
   new Visitor({
-    // So that a stopped cell doesn't go on after an `await`, and can't catch its own end.
+    // `$resume` throws in a stopped cell, so the cell can't continue after an `await` or in a `catch`.
     AwaitExpression: (awaited) => wrap('$resume()', awaited),
     CatchClause({ param, body }) {
       if (!param) text.appendLeft(body.start, '($e) ');
@@ -45,8 +48,8 @@ export function compileCell(source: string): CompiledCell {
       text.appendLeft(body.start + 1, `$resume()(${error});`);
     },
     ForOfStatement: (loop) => loop.await && wrap('$each', loop.right),
-    Decorator: refuseNew,
-    AccessorProperty: refuseNew,
+    Decorator: rejectUnsupported,
+    AccessorProperty: rejectUnsupported,
   }).visit(program);
   const calls = [...module.dynamicImports, ...module.importMetas];
   for (const { start } of calls) text.appendLeft(start, '$'); // `$import('m')`, `$import.meta`
@@ -56,7 +59,7 @@ export function compileCell(source: string): CompiledCell {
   }
   for (const statement of program.body) {
     if (!/^(TS)?Export/.test(statement.type)) continue;
-    // `export` goes, and what it exports stays.
+    // The keyword `export` is removed, but the declaration after it stays.
     const kept = 'declaration' in statement && statement.declaration;
     text.remove(statement.start, kept ? kept.start : statement.end);
   }
@@ -64,19 +67,19 @@ export function compileCell(source: string): CompiledCell {
   return { ...withoutTypes(text.toString()), names };
 }
 
-/** Compiles a TypeScript file that cells import, for `modules.ts`. */
+/** Compiles a TypeScript file that a cell imports, and returns its code and source maps. */
 export function compileModule(source: string, file: string): { code: string; maps: object[] } {
   const js = withoutTypes(source, `${file}, `);
   const { code, map } = moduleRunnerTransformSync('module.js', js.code, { sourcemap: true });
   return { code, maps: [map!, js.map] };
 }
 
-/** Whether a console should run the text, wait for another line, or show its error. */
+/** Returns whether a console should run the text, wait for another line, or show its error. */
 export function completenessOf(source: string): 'complete' | 'incomplete' | 'invalid' {
   const [error] = parseSync('cell.ts', source, { sourceType: 'module' }).errors;
   if (!error) return 'complete';
   const rest = source.slice(error.labels[0]?.start);
-  // Of all tokens, only templates and comments go on in the next line.
+  // Template literals and block comments are the only tokens that can continue on the next line.
   const isOpenToken = error.message.startsWith('Unterminated') && /^(`|\}|\/\*)/.test(rest);
   return rest === '' || isOpenToken ? 'incomplete' : 'invalid';
 }
@@ -85,19 +88,23 @@ function withoutTypes(source: string, file = ''): { code: string; map: object } 
   const { code, map, errors } = transformSync('cell.ts', source, {
     sourceType: 'module',
     target: 'es2022',
-    helpers: { mode: 'External' as never }, // a const enum, which can't be imported
+    helpers: { mode: 'External' as never }, // Its type is a const enum, which can't be imported.
     sourcemap: true,
   });
-  refuse(errors, source, file);
+  throwFirstError(errors, source, file);
   return { code, map: map! };
 }
 
-function refuse([error]: { message: string; labels: Span[] }[], source: string, file = ''): void {
+function throwFirstError(
+  [error]: { message: string; labels: Span[] }[],
+  source: string,
+  file = '',
+): void {
   if (!error) return;
   throw new CellSyntaxError(error.message, source, error.labels[0]?.start ?? source.length, file);
 }
 
-/** `import a, { b as c } from 'm'` as `const { "default": a } = await $import("m"), …` */
+/** Rewrites `import a, { b as c } from 'm'` as `const { "default": a } = await $import("m"), …`. */
 function importCall({ entries, moduleRequest }: StaticImport): string {
   const call = `await $import(${JSON.stringify(moduleRequest.value)})`;
   if (entries.length === 0) return `${call};`;

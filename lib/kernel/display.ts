@@ -2,27 +2,28 @@ import { randomUUID } from 'node:crypto';
 import { inspect } from 'node:util';
 import type { KernelMessage } from '@jupyterlab/services';
 
-/** One output in several forms: from MIME type to text or, for JSON types, to an object. */
+/** One output in several formats. It maps each MIME type to a text or, for a JSON type, to an object. */
 export type Bundle = Record<string, string | { [key: string]: Json }>;
 type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 
-/** What a cell shows while it runs. */
+/** An output that a cell displays while it runs. */
 export interface Display {
   type: 'display_data' | 'update_display_data';
   content: KernelMessage.IDisplayDataMsg['content'];
 }
 
-/** A value says itself how it's shown, through a method of this name that returns a `Bundle`. */
+/** A value can choose how it is displayed, with a method under this key that returns a `Bundle`. */
 const DISPLAY = Symbol.for('Jupyter.display');
 
+/** Returns the output that displays a value. By default, that is the text that Node would print. */
 export async function bundleOf(value: unknown): Promise<Bundle> {
   const display: unknown = Object(value)[DISPLAY];
   if (typeof display !== 'function') return { 'text/plain': inspect(value) };
-  return inForm(await display.call(value));
+  return encodeBundle(await display.call(value));
 }
 
-/** Jupyter wants bytes in base64, and JSON as objects. */
-function inForm(bundle: Record<string, unknown>): Bundle {
+/** Jupyter's protocol requires binary data in base64, and JSON as an object instead of a string. */
+function encodeBundle(bundle: Record<string, unknown>): Bundle {
   const entries = Object.entries(bundle).map(([type, data]) => {
     if (data instanceof Uint8Array) return [type, Buffer.from(data).toString('base64')];
     return [type, typeof data === 'string' && /[/+]json$/.test(type) ? JSON.parse(data) : data];
@@ -31,7 +32,7 @@ function inForm(bundle: Record<string, unknown>): Bundle {
   return JSON.parse(JSON.stringify(Object.fromEntries(entries)));
 }
 
-const TYPES = {
+const MIME_TYPES = {
   javascript: 'text/javascript',
   html: 'text/html',
   markdown: 'text/markdown',
@@ -44,7 +45,7 @@ const TYPES = {
   text: 'text/plain',
 };
 
-/** What cells get for `import * as tslab from 'tslab'`: its display functions. */
+/** Returns the module that a cell gets when it imports `tslab`. It has tslab's display functions. */
 export function tslab(
   publish: (type: Display['type'], content: Display['content']) => void,
 ): object {
@@ -52,13 +53,13 @@ export function tslab(
     let message: Display['type'] = 'display_data';
     const raw = (type: string, value: unknown) => {
       const transient = { display_id };
-      publish(message, { data: inForm({ [type]: value }), metadata: {}, transient });
-      if (display_id) message = 'update_display_data'; // takes the place of the one before
+      publish(message, { data: encodeBundle({ [type]: value }), metadata: {}, transient });
+      if (display_id) message = 'update_display_data'; // Later calls replace this output.
     };
-    const methods = Object.entries(TYPES).map(([name, type]) => [name, raw.bind(null, type)]);
+    const methods = Object.entries(MIME_TYPES).map(([name, type]) => [name, raw.bind(null, type)]);
     return { ...Object.fromEntries(methods), raw };
   };
-  return { display: displayAs(), newDisplay: () => displayAs(crypto.randomUUID()) };
+  return { display: displayAs(), newDisplay: () => displayAs(randomUUID()) };
 }
 
 /**
@@ -70,11 +71,12 @@ export class ProgressLine {
 
   constructor(private readonly publish: (display: Display) => void) {}
 
+  /** Displays the text in place of the previous report. */
   show(text: string): void {
     this.#send({ 'text/plain': text });
   }
 
-  /** Jupyter cannot delete a single output, but it draws nothing for one that has no data. */
+  /** Hides the line. Jupyter cannot delete a single output, but it draws nothing for one without data. */
   remove(): void {
     if (this.#displayId) this.#send({});
     this.#displayId = undefined;

@@ -12,7 +12,7 @@ export interface CellError {
   traceback: string[];
 }
 
-/** What a stopped cell throws. */
+/** The error that a stopped cell throws. */
 export const STOPPED: CellError = {
   ename: 'Stopped',
   evalue: 'The cell was stopped.',
@@ -21,7 +21,7 @@ export const STOPPED: CellError = {
   ],
 };
 
-/** An error as Node prints it, with its own fields and its cause. */
+/** Returns the message for a thrown value. Its traceback is what Node prints, including fields and cause. */
 export function describeError(error: unknown): CellError {
   if (error === STOPPED) return STOPPED;
   try {
@@ -43,7 +43,7 @@ const UNKNOWN_NAME = [2304, 2503, 2552, 18004];
 const RUN_ABOVE =
   'If another cell defines this name, the cells above have to run first. To run them, choose Run > Run All Above Selected Cell.';
 
-/** Type errors, each with the line that it's about. */
+/** Returns the message for a cell's first five type errors, each with the line that it refers to. */
 export function describeDiagnostics(diagnostics: Diagnostic[], source: string): CellError {
   const traceback = diagnostics
     .slice(0, 5)
@@ -98,7 +98,7 @@ export function describeOutdated({ name, reason, source, input }: OutdatedName):
   return { ename: 'OutdatedName', evalue: problem, traceback };
 }
 
-/** A line of a cell, with a caret below one of its columns. */
+/** Returns a line of a cell, followed by a line with a caret below the column. */
 function pointAt(source: string, line: number, column: number): string[] {
   return [`  ${source.split('\n')[line - 1]}`, `  ${' '.repeat(column - 1)}^`];
 }
@@ -106,7 +106,7 @@ function pointAt(source: string, line: number, column: number): string[] {
 const mapsOf = new Map<string, SourceMap[]>();
 
 /**
- * Lets stacks name the lines of a cell as the learner sees them.
+ * Registers source maps, so that stack traces give the line numbers that the learner sees.
  *
  * @param name the file name that the compiled code runs with
  * @param maps one for each step of its compilation, the last step first
@@ -116,10 +116,10 @@ export function addSourceMaps(name: string, maps: object[]): void {
   mapsOf.set(name, parsed);
 }
 
-/** Makes stacks show the lines of cells, and only them where there are any. */
+/** Makes stack traces show only the frames in the learner's code, unless there are no such frames. */
 export function showLinesOfCells(): void {
   Error.prepareStackTrace = (error, sites) => {
-    const own = sites.flatMap((site) => {
+    const learnerFrames = sites.flatMap((site) => {
       const file = site.getFileName() ?? '';
       const maps = mapsOf.get(file);
       if (!maps) return [];
@@ -132,6 +132,9 @@ export function showLinesOfCells(): void {
       const place = `${file}:${line + 1}`;
       return [name === '$cell' ? place : `${name} (${place})`];
     });
-    return [Error.prototype.toString.call(error), ...(own.length ? own : sites)].join('\n    at ');
+    return [
+      Error.prototype.toString.call(error),
+      ...(learnerFrames.length ? learnerFrames : sites),
+    ].join('\n    at ');
   };
 }

@@ -29,18 +29,18 @@ import type { Types } from './types';
 
 type Expressions = KernelMessage.IExecuteReply['user_expressions'];
 
-/** How long after a failure a request may still arrive that was sent before it. */
+/** A request that was sent before a cell failed may arrive up to this long after the failure. */
 const IN_FLIGHT_MS = 300;
 const UNCHECKED =
   "Types aren't checked, because TypeScript's language server isn't running. Run `npm ci`, and then restart the kernel.\n";
 
-/** Answers Jupyter's requests to run code: compiles it, checks it, and hands it to the main thread. */
+/** Handles Jupyter's requests to run code. It compiles and checks a cell, and the main thread runs it. */
 export class Executor {
   /** These modules are loaded while TypeScript's server starts. */
   readonly #compiler = Promise.all([import('./compile'), import('./outline')]);
   readonly #history = new History();
   readonly #folder = process.cwd();
-  /** The request that runs now, or did so last: outputs appear under it. */
+  /** The header of the current or most recent request, under whose cell all outputs appear. */
   #parent?: Header;
   #isSilent = false;
   #isStopped = false;
@@ -60,6 +60,7 @@ export class Executor {
     });
   }
 
+  /** Runs the code of a request, publishes its outputs, and returns the reply. */
   async execute(request: Request<'execute_request'>): Promise<Reply<'execute_request'>> {
     const cell = cellOf(request);
     this.#history.forgetDeleted(cell);
@@ -79,7 +80,7 @@ export class Executor {
     return { status: 'ok', execution_count: this.#count, user_expressions, payload: [] };
   }
 
-  /** Fails the cell that runs, or whose types are being checked. */
+  /** Stops the cell that is running, or whose types are being checked. */
   stop(): Promise<void> {
     this.#isStopped = true;
     return stopMainThread(this.main);
@@ -91,7 +92,7 @@ export class Executor {
     if (receivedAtMs < atMs) return true;
     if (receivedAtMs > atMs + IN_FLIGHT_MS || header.session !== failed.header.session)
       return false;
-    // Two durations, each from one clock: the client's may show another time than ours.
+    // The client's clock may differ from the kernel's, so each duration is measured on a single clock.
     const sentAfterMs = Date.parse(header.date) - Date.parse(failed.header.date);
     return sentAfterMs >= 0 && sentAfterMs < Math.floor(atMs - failed.receivedAtMs);
   }
@@ -160,8 +161,8 @@ export class Executor {
     // A console has no cell to fix, so the names that its input didn't reach keep their values.
     this.#history.record(cell, cell.cellId ? outline : { ...outline, declares: defined }, defined);
     // A cell that threw has declared only some of its names.
-    const isThere = ({ name, kind }: DeclaredName) => kind === 'type' || shared.includes(name);
-    await this.types.keep(source, compiled.names.filter(isThere));
+    const isDeclared = ({ name, kind }: DeclaredName) => kind === 'type' || shared.includes(name);
+    await this.types.keep(source, compiled.names.filter(isDeclared));
     return { data, error };
   }
 

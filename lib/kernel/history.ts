@@ -85,7 +85,7 @@ export class History {
     for (const name of run.defined) this.#origins.set(name, run);
   }
 
-  /** The names that a cell declared when it last ran. */
+  /** Returns the names that a cell declared when it last ran. */
   declaredBy({ cellId = '' }: CellRequest): string[] {
     return this.#latest.get(cellId)?.declares ?? [];
   }
@@ -160,6 +160,7 @@ function importOf(name: string, source: string): string | undefined {
   return statements.find((statement) => wordsOf(statement).has(name))?.trim();
 }
 
+/** The code of a notebook's cells at one moment. */
 export interface SavedCells {
   savedAtMs: number;
   /** The code of each cell, by the cell's id. It is empty for a Markdown or raw cell. */

@@ -1,4 +1,4 @@
-// The thread that answers Jupyter. Cells run in the main thread.
+// This worker thread replies to Jupyter. Cells run in the main thread, so they can't block a reply.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
@@ -123,10 +123,10 @@ function publishStatus(parent: Header, execution_state: 'busy' | 'idle'): void {
 const toOffset = (code: string, cursor: number) => [...code].slice(0, cursor).join('').length;
 const toCursor = (code: string, offset: number) => Array.from(code.slice(0, offset)).length;
 
-// Jupyter may have been killed. Its kernel shouldn't outlive it, not even in an endless loop.
-const jupyter = process.ppid;
+// If Jupyter is killed, it can't shut the kernel down. SIGKILL works even while a cell is in a loop.
+const jupyterPid = process.ppid;
 setInterval(() => {
-  if (process.ppid !== jupyter) process.kill(process.pid, 'SIGKILL');
+  if (process.ppid !== jupyterPid) process.kill(process.pid, 'SIGKILL');
 }, 1_000);
 
 let queue = Promise.resolve();

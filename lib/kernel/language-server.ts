@@ -12,7 +12,7 @@ export interface Responses {
   signatureHelp: lsp.SignatureHelp | null;
 }
 
-/** Without these, the server indexes all packages in the background and answers late. */
+/** Without these settings, the server indexes all packages in the background and replies slowly. */
 const SETTINGS = {
   suggest: { autoImports: false },
   tsserver: { automaticTypeAcquisition: { enabled: false } },
@@ -24,58 +24,63 @@ const MARKDOWN = {
 };
 
 /**
- * TypeScript's own language server, with texts that need not be on disk. When it can't be started
- * or has ended, there's no error, and every answer is `undefined`.
+ * A client for TypeScript's language server, whose documents don't have to exist on disk. If the
+ * server can't start or has exited, the methods return `undefined` instead of throwing.
  */
 export class LanguageServer {
   readonly #connection: Promise<MessageConnection>;
   #version = 0;
 
-  /** @param folder where the files are, or would be */
+  /** @param folder the directory to which file names are relative */
   constructor(private readonly folder: string) {
     this.#connection = this.#start();
-    this.#connection.catch(() => {}); // `#use` copes
+    this.#connection.catch(() => {}); // `#withServer` handles the failure.
   }
 
+  /** Gives the server a new document. */
   open(file: string, text: string): Promise<void> {
     const languageId = file.endsWith('.json') ? 'json' : 'typescript';
     const textDocument = { ...this.#id(file), languageId, version: 0, text };
     return this.#notify('textDocument/didOpen', { textDocument });
   }
 
+  /** Replaces the whole text of an open document. */
   change(file: string, text: string): Promise<void> {
     const textDocument = { ...this.#id(file), version: ++this.#version };
     return this.#notify('textDocument/didChange', { textDocument, contentChanges: [{ text }] });
   }
 
+  /** Removes a document from the server. */
   close(file: string): Promise<void> {
     return this.#notify('textDocument/didClose', { textDocument: this.#id(file) });
   }
 
-  /** Files on disk may have changed. */
+  /** Tells the server to read these files from disk again, because they may have changed. */
   reread(files: string[]): Promise<void> {
     const changes = files.map((file) => ({ ...this.#id(file), type: 2 }));
     return this.#notify('workspace/didChangeWatchedFiles', { changes });
   }
 
+  /** Sends a request about a document, and returns the server's response. */
   ask<Method extends keyof Responses>(
     method: Method,
     file: string,
     position?: lsp.Position,
   ): Promise<Responses[Method] | undefined> {
     const parameters = { textDocument: this.#id(file), position };
-    return this.#use((server) => server.sendRequest(`textDocument/${method}`, parameters));
+    return this.#withServer((server) => server.sendRequest(`textDocument/${method}`, parameters));
   }
 
+  /** Closes the connection, which makes the server exit. */
   end(): Promise<void> {
-    return this.#use((server) => server.end());
+    return this.#withServer((server) => server.end());
   }
 
   #notify(event: string, content: object): Promise<void> {
-    return this.#use((server) => server.sendNotification(event, content));
+    return this.#withServer((server) => server.sendNotification(event, content));
   }
 
-  async #use<T>(use: (server: MessageConnection) => T | Promise<T>): Promise<T | undefined> {
+  async #withServer<T>(use: (server: MessageConnection) => T | Promise<T>): Promise<T | undefined> {
     try {
       return await use(await this.#connection);
     } catch {
@@ -90,10 +95,10 @@ export class LanguageServer {
   async #start(): Promise<MessageConnection> {
     const name = `@typescript/typescript-${process.platform}-${process.arch}`;
     const program = path.join(require.resolve(`${name}/package.json`), '..', 'lib', 'tsc');
-    const env = { ...process.env, GOGC: '400' }; // it starts faster with less garbage collection
+    const env = { ...process.env, GOGC: '400' }; // It starts faster with less garbage collection.
     const child = spawn(program, ['--lsp', '--stdio'], { env, stdio: ['pipe', 'pipe', 'ignore'] });
     const ended = new Promise((resolve) => child.on('error', resolve).on('exit', resolve));
-    const rpc = await import('vscode-jsonrpc/node'); // is loaded while the server starts
+    const rpc = await import('vscode-jsonrpc/node'); // This loads while the server starts.
     const server = rpc.createMessageConnection(
       new rpc.StreamMessageReader(child.stdout),
       new rpc.StreamMessageWriter(child.stdin),

@@ -12,11 +12,11 @@ import { Cells } from './run';
 import { makeTimersStoppable, type TimerOwner } from './stop';
 
 // The program that Jupyter starts: `node main.js CONNECTION_FILE`. This thread runs cells and does
-// nothing else. `kernel.ts` talks to Jupyter in a thread of its own, so it answers at any time.
+// nothing else. `kernel.ts` talks to Jupyter in a thread of its current, so it answers at any time.
 
 interface RunningCell extends TimerOwner {
   title: string;
-  isOver: boolean;
+  hasEnded: boolean;
 }
 
 const STREAMS = ['stdout', 'stderr'] as const;
@@ -49,8 +49,8 @@ const cells = new Cells(process.cwd(), {
   tslab: tslab((type, content) => publish({ type, content })),
 });
 
-/** The cell that runs, or ran last. */
-let cell: RunningCell = { title: '', isOver: true, isStopped: false, intervals: [] };
+/** The cell that is running, or that ran last. */
+let cell: RunningCell = { title: '', hasEnded: true, isStopped: false, intervals: [] };
 
 /** Libraries find the running cell's `AbortSignal` under this key of `globalThis`. */
 const STOP_SIGNAL = Symbol.for('Jupyter.stopSignal');
@@ -59,7 +59,7 @@ let stopController: AbortController | undefined;
 // Libraries report their progress through this function, because Jupyter shows stderr as an error.
 const progress = new ProgressLine(publish);
 Reflect.set(globalThis, Symbol.for('Jupyter.progress'), (text: string) => {
-  if (!cell.isOver) progress.show(text);
+  if (!cell.hasEnded) progress.show(text);
 });
 
 kernel.on('error', ({ stack }) => writeSync(2, `${stack}\n`)).on('exit', process.exit);
@@ -72,28 +72,29 @@ kernel.on('message', (message: ToMain) => {
   else stopCell();
 });
 
-// The inspector emits this, which gets through even while a loop keeps messages waiting.
+// `stop.ts` emits this event through the inspector, which works even while a loop blocks messages.
 process.on('stopCell' as never, () => {
   cell.isStopped = true;
 });
 
 async function runCell(title: string, compiled: CompiledCell): Promise<void> {
-  const own: RunningCell = { title, isOver: false, isStopped: false, intervals: [] };
-  cell = own;
+  const current: RunningCell = { title, hasEnded: false, isStopped: false, intervals: [] };
+  cell = current;
   stopController = new AbortController();
   Reflect.set(globalThis, STOP_SIGNAL, stopController.signal);
-  await Promise.resolve(); // Node aborts when code is ended by force directly under a message
+  // Node aborts if code is terminated directly inside a message handler, so the cell runs in a microtask.
+  await Promise.resolve();
   try {
-    const { value } = await cells.run(compiled, own);
-    endCell(own, value === undefined ? {} : { data: await bundleOf(value) });
+    const { value } = await cells.run(compiled, current);
+    endCell(current, value === undefined ? {} : { data: await bundleOf(value) });
   } catch (error) {
-    endCell(own, { error: describeError(error) });
+    endCell(current, { error: describeError(error) });
   }
 }
 
 function stopCell(): void {
   post({ type: 'stopping' });
-  // Otherwise, a module whose loading was ended by force would stay half loaded.
+  // Otherwise, a module whose loading was terminated would stay half loaded.
   for (const [file, module] of Object.entries(require.cache)) {
     if (!module?.loaded) delete require.cache[file];
   }
@@ -107,24 +108,26 @@ function failCell(error: CellError): void {
   endCell(cell, { error });
 }
 
-/** Says at once that a cell is over: an end by force drops all promises that wait. */
+/** Reports the end of a cell synchronously, because terminating a cell discards pending microtasks. */
 function endCell(ended: RunningCell, outcome: Outcome): void {
-  if (ended.isOver) return;
+  if (ended.hasEnded) return;
   for (const name of STREAMS) print(name, decoders[name].end());
   progress.remove();
   post({ type: 'ended', ...outcome, shared: Object.keys(cells.names), defined: cells.defined });
-  ended.isOver = true; // last, since an end by force may come in between
+  // This comes last, so that the report is repeated if this function is terminated halfway.
+  ended.hasEnded = true;
 }
 
-// What nobody catches fails the cell, not the kernel.
+// An uncaught error fails the running cell, and the kernel keeps running.
 process.on('uncaughtException', onUncaught).on('unhandledRejection', onUncaught);
 function onUncaught(error: unknown): void {
   if (error === STOPPED) return;
-  if (cell.isOver) console.error(describeError(error).traceback.join('\n'));
+  if (cell.hasEnded) console.error(describeError(error).traceback.join('\n'));
   else failCell(describeError(error));
 }
 
-// Node leaves this file when memory runs out. Jupyter starts a new kernel, which tells of it.
+// Node writes this file when it runs out of memory. Jupyter then starts a new kernel with the same
+// connection file, and that kernel tells the learner what happened.
 const crashReport = `${connectionFile}.fatal`;
 Object.assign(process.report!, { reportOnFatalError: true, filename: crashReport });
 if (existsSync(crashReport)) {

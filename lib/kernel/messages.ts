@@ -1,5 +1,5 @@
-// What the kernel exchanges with Jupyter, in the types that JupyterLab publishes, and what its two
-// threads send each other.
+// The messages between the kernel and Jupyter, and between the kernel's two threads. A learner's
+// set-up doesn't install @jupyterlab/services, so only its types may be imported.
 import type { KernelMessage as Jupyter } from '@jupyterlab/services';
 import type { CompiledCell } from './compile';
 import type { Bundle, Display } from './display';
@@ -31,7 +31,7 @@ export interface Request<Type extends RequestType = RequestType> {
   content: Exchanges[Type][0]['content'];
   /** JupyterLab sends the first two fields, and the course's extension adds the third. Other clients may omit them. */
   metadata: { cellId?: unknown; deletedCells?: unknown; codeOfCells?: unknown } | null;
-  /** By `performance.now()`. */
+  /** The value of `performance.now()` when the request arrived. */
   receivedAtMs: number;
 }
 
@@ -53,7 +53,7 @@ export type Output =
   | { type: 'comm_close'; content: Jupyter.ICommCloseMsg['content'] }
   | Display;
 
-/** Run a cell, or fail the one that runs. */
+/** A message to the main thread, which asks it to run a cell or to stop the running cell. */
 export type ToMain = { type: 'run'; title: string; compiled: CompiledCell } | { type: 'stop' };
 
 export type FromMain = { type: 'output'; output: Output } | { type: 'stopping' } | CellEnded;

@@ -6,32 +6,32 @@ import { types } from 'node:util';
 import vm from 'node:vm';
 import { addSourceMaps } from './errors';
 
-/** Loads what cells import: packages, and TypeScript files beside the notebook. */
+/** Loads the packages and the local TypeScript files that cells import. */
 export class Modules {
-  /** The TypeScript files that are loaded, each as it was then. */
+  /** The TypeScript files that have been loaded, each with its modification time at that moment. */
   readonly #files = new Map<string, { changedAtMs: number; module: Promise<object> }>();
 
   /** @param provided modules that take the place of installed ones */
   constructor(private readonly provided: Record<string, unknown> = {}) {}
 
   /**
-   * Imports a module for a cell. When a TypeScript file has changed, all are read again, since they
-   * may import each other.
+   * Imports a module for a cell, and returns its exports. If one TypeScript file has changed, all of
+   * them are reloaded, because they may import each other.
    *
    * @param from absolute path of the importing file
    */
   async import(name: string, from: string): Promise<unknown> {
     const files = [...this.#files];
-    if (files.some(([file, { changedAtMs }]) => changedAtMs !== changeOf(file)))
+    if (files.some(([file, { changedAtMs }]) => changedAtMs !== modifiedTimeOf(file)))
       this.#files.clear();
     return this.#import(name, from);
   }
 
-  /** @param loading what the files that wait for this module export so far */
+  /** @param loading the exports so far of the files that are still loading, which a circular import gets */
   async #import(name: string, from: string, loading: Record<string, object> = {}) {
     if (name in this.provided) return this.provided[name];
     const file = path.resolve(from, '..', name.replace(/(\.[jt]s)?$/, '.ts'));
-    const changedAtMs = changeOf(file);
+    const changedAtMs = modifiedTimeOf(file);
     if (name.startsWith('.') && changedAtMs) {
       const loaded = this.#files.get(file) ?? { changedAtMs, module: this.#run(file, loading) };
       this.#files.set(file, loaded);
@@ -46,7 +46,7 @@ export class Modules {
   }
 
   async #run(file: string, loading: Record<string, object>): Promise<object> {
-    // Loaded here, since this package can't be in every process that runs cells.
+    // The compiler is loaded only when needed, because not every process that runs cells can load it.
     const { compileModule } = await import('./compile');
     const { code, maps } = compileModule(readFileSync(file, 'utf8'), path.basename(file));
     addSourceMaps(file, maps);
@@ -67,21 +67,21 @@ export class Modules {
   }
 }
 
-/** What `import.meta` is in a file. */
+/** Returns the value of `import.meta` for a file. */
 export function metaOf(file: string): object {
   return { url: pathToFileURL(file).href, dirname: path.dirname(file), filename: file };
 }
 
-const changeOf = (file: string) => statSync(file, { throwIfNoEntry: false })?.mtimeMs;
+const modifiedTimeOf = (file: string) => statSync(file, { throwIfNoEntry: false })?.mtimeMs;
 
-/** `import a from 'm'` gets all of a CommonJS module. */
+/** Makes a CommonJS module its own default export, so that `import a from 'm'` works. */
 function withDefault(module: any): unknown {
   if (module?.__esModule || types.isModuleNamespaceObject(module)) return module;
   const own = Object.getOwnPropertyDescriptors(Object(module));
   return Object.create(Object(module), { ...own, default: { value: module, enumerable: true } });
 }
 
-/** For packages that are ES modules only. It's in a text, since TypeScript would write `require`. */
+/** Imports a package that is only an ES module. The call is in a string, or TypeScript would compile it to `require`. */
 function nativeImport(name: string, from: string): Promise<unknown> {
   return vm.compileFunction('return import(name)', ['name'], {
     filename: from,

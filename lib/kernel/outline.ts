@@ -14,6 +14,7 @@ export interface Outline {
   isDeferred: boolean;
 }
 
+/** Returns the names that a cell declares, imports and uses. */
 export function outlineOf(source: string, { names }: CompiledCell): Outline {
   const { code } = transformSync('cell.ts', source, {
     sourceType: 'module',

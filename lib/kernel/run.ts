@@ -7,8 +7,8 @@ import { metaOf, Modules } from './modules';
 import { wordsOf } from './names';
 
 /**
- * Runs the cells of one notebook, one after another, with shared names. Needs no Jupyter, and no
- * compiler either: cells may come compiled from another process.
+ * Runs the cells of one notebook, one after another, with shared names. It needs neither Jupyter
+ * nor the compiler, so the cells may have been compiled in another process.
  *
  * ```ts
  * const cells = new Cells('/course/notebooks');
@@ -27,7 +27,7 @@ export class Cells {
   #running = { isStopped: false };
 
   /**
-   * @param folder where relative imports start, and packages are looked for
+   * @param folder the directory from which imports are resolved
    * @param provided modules that cells get in place of installed ones
    */
   constructor(folder: string, provided: Record<string, unknown> = {}) {
@@ -35,7 +35,7 @@ export class Cells {
     this.#modules = new Modules(provided);
   }
 
-  /** What the cells have declared so far, with its present values. */
+  /** The names that the cells have declared so far, with their current values. */
   get names(): Record<string, unknown> {
     this.#adoptDeclared();
     return this.#names;
@@ -48,20 +48,21 @@ export class Cells {
   }
 
   /**
-   * Runs a cell. What it declared before it threw stays.
+   * Runs a cell. If the cell throws, the names that it had already defined remain available.
    *
-   * @param own names the cell in stacks; when it `isStopped`, the cell doesn't go on after an `await`
-   * @returns the value of the cell's last expression; it's in an object since it may be a promise
+   * @param state has the cell's title for stack traces. Once `isStopped` is set, the cell throws at its next `await`.
+   * @returns the value of the cell's last expression, wrapped in an object so that a promise isn't awaited
    * @throws what the cell throws
    */
-  async run(cell: CompiledCell, own = { title: 'cell', isStopped: false }) {
+  async run(cell: CompiledCell, state = { title: 'cell', isStopped: false }) {
     this.#adoptDeclared();
     this.#defined = [];
-    this.#running = own;
-    addSourceMaps(own.title, [cell.map]);
+    this.#running = state;
+    addSourceMaps(state.title, [cell.map]);
     const result = { value: undefined as unknown };
     const $import = (name: string) => this.#modules.import(name, this.#file);
-    // Each `await x` is a `$resume()(await x)`: whose was it, and may that cell go on?
+    // `await x` is compiled to `$resume()(await x)`. The first call notes which cell is running, and
+    // the second call throws if that cell has been stopped in the meantime.
     const $resume = () => {
       const awaiting = this.#running;
       return (awaited: unknown) => {
@@ -69,11 +70,11 @@ export class Cells {
         return awaited;
       };
     };
-    const [run, rebind] = this.#wrap(cell.code, own.title, {
+    const [run, rebind] = this.#wrap(cell.code, state.title, {
       $import: Object.assign($import, { meta: metaOf(this.#file) }),
       $declare: (declared: Record<string, Accessors>) => (this.#declared = declared),
       $resume,
-      // What `for await` loops over.
+      // This wraps the iterable of a `for await` loop, so that Stop also ends such a loop.
       async *$each(values: AsyncIterable<unknown>) {
         const resume = $resume();
         for await (const value of values) yield resume(value);
@@ -88,10 +89,11 @@ export class Cells {
   }
 
   /**
-   * Puts the names of earlier cells around the code. Constants become variables there, which are
-   * fast; only a cell that mentions an earlier `let` gets `with`, which slows every global name.
+   * Wraps the code in a scope that has the names of earlier cells. Constants are copied into local
+   * variables, which are fast. An earlier `let` needs a `with` statement, which slows down every global
+   * name, so only a cell that mentions such a variable gets one.
    *
-   * @returns what runs the cell, and what reads the constants again
+   * @returns a function that runs the cell, and a function that copies the constants again
    */
   #wrap(code: string, title: string, helpers: object): [() => Promise<void>, () => void] {
     const { names } = this;
@@ -108,7 +110,7 @@ export class Cells {
     return vm.compileFunction(wrapped, Object.keys(globals), options)(...Object.values(globals));
   }
 
-  /** Takes over what the last cell declared, as far as it came, also if it was ended by force. */
+  /** Shares the names that the last cell had defined when it finished, threw or was terminated. */
   #adoptDeclared(): void {
     const declared = Object.entries(this.#declared);
     this.#declared = {};
@@ -116,15 +118,15 @@ export class Cells {
       try {
         get();
       } catch {
-        continue; // the cell threw before this line
+        continue; // The cell ended before it reached this declaration.
       }
       Object.defineProperty(this.#names, name, { get, set, enumerable: true, configurable: true });
       this.#defined.push(name);
     }
-    // So that functions of earlier cells see the new value when a cell is changed and run again.
+    // The functions of earlier cells have to see the new values when a cell is run again.
     if (declared.length > 0) for (const rebind of this.#rebinds) rebind();
   }
 }
 
-/** How to read a name of a cell and, if it's a `let`, how to assign to it. */
+/** The getter of a cell's name and, if the name is a `let`, its setter. */
 type Accessors = [get: () => unknown, set?: (value: unknown) => void];

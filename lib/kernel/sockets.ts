@@ -6,12 +6,12 @@ import type { CommMessage, Header, Output, Request } from './messages';
 export type SendReply = (content: object) => void;
 type OnMessage = (message: Request | CommMessage, reply: SendReply) => void;
 
-/** No limit to what waits, but not for ever when nobody listens any more. */
+/** The send queue is unlimited, so no output is dropped. After closing, it gets one second to drain. */
 const OPTIONS = { sendHighWaterMark: 0, linger: 1_000 };
 const DELIMITER = '<IDS|MSG>';
-/** Header, parent header, metadata and content. Binary buffers may follow, unsigned. */
+/** The header, parent header, metadata and content are signed. Any binary buffers after them are not. */
 const SIGNED_FRAMES = 4;
-const PRINT_EVERY_MS = 20;
+const STREAM_FLUSH_MS = 20;
 
 /** Python's names for hash functions, where Node has a different one. */
 const HASH_NAMES: Record<string, string> = { blake2b: 'blake2b512', blake2s: 'blake2s256' };
@@ -48,7 +48,7 @@ export function readConnectionFile(file: string): Connection {
   return { ...settings, hash };
 }
 
-/** The five sockets of a kernel, and Jupyter's messages on them. */
+/** Sends and receives Jupyter's signed messages on the five sockets of a kernel. */
 export class Sockets {
   readonly #sockets = {
     shell: new Router(OPTIONS),
@@ -59,18 +59,18 @@ export class Sockets {
   };
   readonly #session = randomUUID();
   #sent: Promise<unknown> = Promise.resolve();
-  #printed: { parent: Header; content: { name: string; text: string } } | undefined;
+  #pendingStream: { parent: Header; content: { name: string; text: string } } | undefined;
 
   constructor(private readonly connection: Connection) {}
 
-  /** Starts to listen. `onControl` gets what can't wait until a cell has ended. */
+  /** Starts listening. `onControl` receives the urgent requests, such as an interrupt. */
   async open(onShell: OnMessage, onControl: OnMessage): Promise<void> {
     const { transport, ip } = this.connection;
     for (const [name, socket] of Object.entries(this.#sockets)) {
       const separator = transport === 'ipc' ? '-' : ':';
       await socket.bind(`${transport}://${ip}${separator}${this.connection[`${name}_port`]}`);
     }
-    // Not earlier: zeromq may fail to bind one socket while it reads another.
+    // Reading starts only now, because zeromq may fail to bind one socket while it reads another.
     const { shell, control, hb } = this.#sockets;
     void this.#read(shell, onShell);
     void this.#read(control, onControl);
@@ -78,32 +78,32 @@ export class Sockets {
   }
 
   /**
-   * Tells everybody who watches what comes of the request `parent`. Lines that are printed in a row
-   * go together, since Jupyter drops messages when there are too many.
+   * Sends an output of the request `parent` to all clients. Consecutive writes to a stream are joined
+   * into one message, because Jupyter drops messages when there are too many.
    */
   publish(parent: Header, { type, content }: Output): void {
-    const last = this.#printed;
+    const last = this.#pendingStream;
     if (type !== 'stream') {
-      this.#publishPrinted();
+      this.#flushStream();
       this.#send(this.#sockets.iopub, [], parent, type, content);
     } else if (last?.parent === parent && last.content.name === content.name) {
       last.content.text += content.text;
     } else {
-      this.#publishPrinted();
-      this.#printed = { parent, content };
-      setTimeout(() => this.#publishPrinted(), PRINT_EVERY_MS);
+      this.#flushStream();
+      this.#pendingStream = { parent, content };
+      setTimeout(() => this.#flushStream(), STREAM_FLUSH_MS);
     }
   }
 
-  /** Sends what is left. Without closing, zeromq would abort the process at its end. */
+  /** Sends the remaining messages and closes the sockets. zeromq aborts a process that exits with open sockets. */
   async close(): Promise<void> {
     await this.#sent;
     for (const socket of Object.values(this.#sockets)) socket.close();
   }
 
-  #publishPrinted(): void {
-    const last = this.#printed;
-    this.#printed = undefined;
+  #flushStream(): void {
+    const last = this.#pendingStream;
+    this.#pendingStream = undefined;
     if (last) this.#send(this.#sockets.iopub, [], last.parent, 'stream', last.content);
   }
 
@@ -113,12 +113,12 @@ export class Sockets {
       const [signature, ...rest] = frames.slice(at + 1);
       const parts = rest.slice(0, SIGNED_FRAMES);
       if (parts.length < SIGNED_FRAMES) continue;
-      const own = Buffer.from(this.#sign(parts));
-      if (own.length !== signature.length || !timingSafeEqual(own, signature)) continue;
+      const expected = Buffer.from(this.#sign(parts));
+      if (expected.length !== signature.length || !timingSafeEqual(expected, signature)) continue;
       const [header, , metadata, content] = parts.map((part) => JSON.parse(part.toString()));
       const type = header.msg_type.replace('_request', '_reply');
       const sender = frames.slice(0, at);
-      const reply = (answer: object) => this.#send(socket, sender, header, type, answer);
+      const reply = (body: object) => this.#send(socket, sender, header, type, body);
       onMessage({ header, metadata, content, receivedAtMs: performance.now() }, reply);
     }
   }
@@ -134,8 +134,9 @@ export class Sockets {
     };
     const parts = [header, parent, {}, content].map((part) => Buffer.from(JSON.stringify(part)));
     const frames = [...to, DELIMITER, this.#sign(parts), ...parts];
-    // One after another: zeromq refuses a send while it's busy with another.
-    this.#sent = this.#sent.then(() => socket.send(frames)).catch(() => {}); // nobody listens
+    // zeromq rejects a send while another is in progress, so sends are queued. A failed send is
+    // ignored, because it means that no client is listening.
+    this.#sent = this.#sent.then(() => socket.send(frames)).catch(() => {});
   }
 
   #sign(parts: Buffer[]): string {

@@ -1,19 +1,22 @@
+// Stops a running cell. The worker thread calls `stopMainThread`, and the main thread prepares its
+// timers with `makeTimersStoppable`.
 import { on } from 'node:events';
 import { Session } from 'node:inspector';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MessagePort } from 'node:worker_threads';
 import type { FromMain, ToMain } from './messages';
 
-/** Asks the main thread to fail its cell. If it doesn't listen for 100 ms, ends its work by force. */
+/** Asks the main thread to stop its cell, and terminates the cell's code if there is no reply within 100 ms. */
 export async function stopMainThread(main: MessagePort): Promise<void> {
   const acknowledged = acknowledgement(main);
   const session = new Session();
   session.connectToMainThread();
   for (;;) {
-    // Also after an end by force: if that comes too late, it hits this message and not a new cell.
+    // The request is repeated after a termination. If the termination takes effect late, it then
+    // interrupts this message and not the next cell.
     main.postMessage({ type: 'stop' } satisfies ToMain);
     if (await Promise.race([acknowledged, delay(100, false)])) break;
-    // Where promises fail in a loop, Node swallows the end by force, and the cell has to end itself.
+    // Node swallows a termination in a loop of rejected promises, so the cell is also told to end itself.
     session.post('Runtime.evaluate', { expression: "process.emit('stopCell')" });
     session.post('Runtime.terminateExecution');
   }
@@ -30,15 +33,15 @@ async function acknowledgement(main: MessagePort): Promise<true> {
 /** The cell that sets a timer. */
 export interface TimerOwner {
   isStopped: boolean;
-  /** To be cleared if the cell is stopped. */
+  /** The cell's intervals, which are cleared if the cell is stopped. */
   intervals: NodeJS.Timeout[];
 }
 
 type Callback = (...values: unknown[]) => void;
 
 /**
- * Makes the callbacks of timers run as those of promises: Node aborts when code is ended by force
- * directly under a timer. Timers of a stopped cell do nothing any more.
+ * Replaces the global timer functions, so that the timers of a stopped cell do nothing. The callbacks
+ * run in a microtask, because Node aborts if code is terminated directly inside a timer.
  */
 export function makeTimersStoppable(currentCell: () => TimerOwner): void {
   for (const name of ['setTimeout', 'setInterval', 'setImmediate'] as const) {

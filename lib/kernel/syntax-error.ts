@@ -20,7 +20,10 @@ export class CellSyntaxError extends SyntaxError {
 /** Matches text such as `'A's write'`. */
 const APOSTROPHE_IN_STRING = /(?<![\w'])'([^'"\n]*\w'\w[^'"\n]*)'/;
 
-/** A parser reports a misplaced quotation mark as an unexpected token, which doesn't help. */
+/**
+ * Returns advice if a syntax error is caused by a curly quotation mark or by an apostrophe in a string.
+ * A parser only reports an unexpected token in those cases, which doesn't help.
+ */
 export function adviceOnQuotes(line: string, character = ''): string | undefined {
   if (/[‘’“”]/.test(character)) {
     return `The character ${character} is a curly quotation mark. Use straight quotation marks (' or ") around a string.`;

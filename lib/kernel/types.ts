@@ -3,7 +3,7 @@ import path from 'node:path';
 import { LanguageServer, type Responses } from './language-server';
 import { type DeclaredName, wordsOf } from './names';
 
-/** What TypeScript has against a cell. `line` and `column` start at 1. */
+/** A type error in a cell. `line` and `column` start at 1. */
 export interface Diagnostic {
   message: string;
   code: number;
@@ -11,7 +11,7 @@ export interface Diagnostic {
   column: number;
 }
 
-/** What could replace the text between two offsets. */
+/** The suggestions that could replace the text between two offsets. */
 export interface Completions {
   start: number;
   end: number;
@@ -32,16 +32,16 @@ const CONFIG = JSON.stringify({
     moduleResolution: 'bundler',
     allowImportingTsExtensions: true,
     types: ['node'],
-    // The types of the Node that runs, where package.json has them.
+    // The types for the running version of Node are preferred, if they are installed.
     typeRoots: [`${PACKAGES}/@types-${NODE_VERSION}`, `${PACKAGES}/@types`],
     skipLibCheck: true,
   },
-  // With its own name in the list, the server doesn't start a second project for it.
+  // tsconfig.json lists itself, because the server would otherwise start a second project for it.
   files: ['cell.ts', 'tsconfig.json'],
 });
 
 /**
- * The types of a notebook's cells.
+ * Provides type checking, completion and help for a notebook's cells.
  *
  * Each cell that has run is a module in memory. It exports what it declares, and imports what it
  * uses from the cells before.
@@ -50,22 +50,22 @@ export class Types {
   readonly #server: LanguageServer;
   /** Where each name that cells share was declared last. */
   readonly #names = new Map<string, SharedName>();
-  /** The modules, each with those that it imports. */
+  /** Maps each module to the modules that it imports. */
   readonly #modules = new Map<string, string[]>();
   #cellCount = 0;
 
-  /** @param folder where relative imports start */
+  /** @param folder the directory from which imports are resolved */
   constructor(private readonly folder: string) {
     this.#server = new LanguageServer(folder);
     void this.#server.open('tsconfig.json', CONFIG);
     void this.#server.open('cell.ts', '');
   }
 
-  /** Type errors of a cell that would run now, or `undefined` if there's no server to find them. */
+  /** Returns the type errors that a cell would have if it ran now, or `undefined` if the server isn't running. */
   async check(source: string, names: DeclaredName[]): Promise<Diagnostic[] | undefined> {
-    // Cells may import them, and the server doesn't watch them.
-    const besides = readdirSync(this.folder).filter((file) => /\.(ts|json)$/.test(file));
-    await this.#server.reread(besides);
+    // A cell may import the files beside its notebook, and the server doesn't watch them for changes.
+    const localFiles = readdirSync(this.folder).filter((file) => /\.(ts|json)$/.test(file));
+    await this.#server.reread(localFiles);
     await this.#server.change('cell.ts', this.#moduleOf(source, names));
     const report = await this.#server.ask('diagnostic', 'cell.ts');
     const lines = source.split('\n').length;
@@ -79,7 +79,7 @@ export class Types {
       });
   }
 
-  /** Lets later cells see what this one declares. */
+  /** Makes the types of a cell's names available to later cells. */
   async keep(source: string, names: DeclaredName[]): Promise<void> {
     if (names.length === 0) return;
     const words = wordsOf(source);
@@ -89,13 +89,14 @@ export class Types {
     const imported = used.map((each) => each.file);
     this.#modules.set(file, imported);
     for (const each of names) this.#names.set(each.name, { ...each, file });
-    // Imported first: the server would start a project of its own for a file that nobody needs.
+    // The module is imported before it is opened, because the server starts a separate project for a
+    // file that nothing imports.
     await this.#server.change('cell.ts', this.#moduleOf('', []));
     await this.#server.open(`${file}.ts`, text);
     await this.#closeUnused();
   }
 
-  /** What could stand at a place in a cell. */
+  /** Returns the completions at an offset in a cell. */
   async complete(source: string, offset: number): Promise<Completions> {
     const list = await this.#askAt('completion', source, offset);
     const needsBrackets = /^\??\./;
@@ -103,7 +104,7 @@ export class Types {
     const before = source.slice(0, offset);
     let start = before.search(/[\p{ID_Continue}$]*$/u);
     let end = offset;
-    // In a string, the server knows what to replace: `node:f` is one text there.
+    // Inside a string, the server gives the range to replace, which may be several words, as in `node:f`.
     const edit = items[0]?.textEdit;
     if (edit && 'range' in edit) {
       const lineStart = before.lastIndexOf('\n') + 1;
@@ -117,7 +118,7 @@ export class Types {
     return { start, end, matches };
   }
 
-  /** What stands at a place in a cell, or which function is called there, in Markdown. */
+  /** Returns Markdown that describes the name at an offset, or else the function that is being called there. */
   async inspect(source: string, offset: number): Promise<string | undefined> {
     const hover = await this.#askAt('hover', source, offset);
     if (hover) return hover.contents.value;
@@ -146,7 +147,7 @@ export class Types {
   }
 
   /**
-   * A cell as a module. Line 0 has the imports, so the cell's own lines start at 1. Names are
+   * Returns a cell as the text of a module. Line 0 has the imports, so the cell's own lines start at 1. Names are
    * exported with a `$`, which works whether or not the cell exports them itself.
    */
   #moduleOf(source: string, names: DeclaredName[], others = [...this.#names.values()]): string {
@@ -154,7 +155,7 @@ export class Types {
     const imports = others
       .filter(({ name }) => !own.has(name))
       .map(({ name, kind, file }) =>
-        // What is imported can't be assigned to.
+        // A `let` is declared instead of imported, because code can't assign to an import.
         kind === 'let'
           ? `declare let ${name}: typeof import('./${file}').$${name};`
           : `import { $${name} as ${name} } from './${file}';`,
@@ -163,7 +164,7 @@ export class Types {
     return `${imports.join(' ')}\n${source}\nexport { ${exports.join(', ')} };`;
   }
 
-  /** Forgets modules that no present name comes from. Modules import only older ones. */
+  /** Closes the modules that no current name depends on. One pass is enough, because modules only import older ones. */
   async #closeUnused(): Promise<void> {
     const used = new Set([...this.#names.values()].map(({ file }) => file));
     for (const [file, imported] of [...this.#modules].reverse()) {
