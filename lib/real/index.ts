@@ -1,4 +1,4 @@
-// What notebooks import that needs real servers.
+// The part of the library that starts and uses real servers.
 export * from './election';
 export * from './importer';
 export * from './jobs';

@@ -10,16 +10,16 @@ import { readPriceFile } from './price-file';
 /** What happened when a pod was frozen, for `timeline`. */
 export interface FreezeRun {
   rows: TraceRow<LockOrStorage>[];
-  /** The file that the store has in the end. */
+  /** The file that the store has at the end of the run. */
   file: string;
-  /** The store has that file's prices, all of them and no others. */
+  /** Whether the store has exactly the prices in that file. */
   isWhole: boolean;
   outcomes: Record<'a' | 'b', Outcome | 'failed'>;
   /** The tokens that were granted, in order. */
   tokens: number[];
-  /** How many of A's writes were accepted after it went on. */
+  /** How many of A's writes were accepted after it resumed. */
   lateWriteRows: number;
-  /** `fenced_write_rejected_total` of both pods. */
+  /** The sum of both pods' `fenced_write_rejected_total`. */
   rejectedTotal: number;
 }
 
@@ -27,9 +27,9 @@ const LEASE_MS = 30_000;
 const REJECTED = 'fenced_write_rejected_total';
 
 /**
- * Freezes a pod: A has the lock for Monday's file. Its lease ends, B imports Tuesday's file, and A
- * goes on. Nobody waits for 30 seconds: the end of A's lease is moved to now, and that's all that
- * the database would see.
+ * Runs the frozen-pod scenario, and returns its trace and results. Pod A acquires the lock for Monday's
+ * file and is frozen. Its lease expires, pod B imports Tuesday's file, and then A resumes. Instead of
+ * waiting for 30 seconds, the run moves A's expiry time to now, which looks the same to the database.
  */
 export async function runFreeze(
   postgres: Database,
@@ -99,7 +99,7 @@ function rowOf(who: string, atMs: number, event: PodEvent): TraceRow<LockOrStora
   return { ...write, says, aside, refused: true };
 }
 
-/** Without the file's extension, so that the column fits on a phone. */
+/** The file's extension is left out, so that the column fits on a phone. */
 function storageAfter(event?: PodEvent): TraceRow['storage'] {
   if (!event) return undefined;
   const { file, fence } = event.catalogue;

@@ -1,4 +1,4 @@
-// All that the importer needs of Node. The pages put a host of their own in this file's place.
+// Everything that the importer needs from Node. The pages' bundler replaces this file by its path.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,21 +7,23 @@ import { LIBRARY_ROOT } from '../../root';
 import type { Database } from '../servers/database';
 import { openDatabase } from '../servers/postgres';
 import { startServer } from '../servers/server';
-import { type Pod, type PodMessage, podOf, type PodSettings } from './pod';
+import { type Pod, type PodMessage, createPodHandle, type PodSettings } from './pod';
 
-/** Where the importer runs. */
+/** The services that the importer needs from its environment, which is Node or a page. */
 export interface Host {
+  /** Returns the content of one of the course's files. */
   readFile(path: 'lib/real/importer.sql' | 'data/monday.csv' | 'data/tuesday.csv'): Uint8Array;
   /** Creates an empty database on the same server. */
   createDatabase(postgres: Database): Promise<Database>;
   /** Opens the same database as a role. If the role is new, it has no rights yet. */
   logIn(db: Database, role: string, application?: string): Promise<Database>;
-  /** Starts a pod. With `freezeAt`, waits until it's frozen there, or its import is over. */
+  /** Starts a pod. With `freezeAt`, this waits until the pod is frozen or its import has finished. */
   startPod(pods: Database, settings: PodSettings): Promise<Pod>;
 }
 
 let created = 0;
 
+/** The host for Node, where databases are on a PostgreSQL server and pods are processes. */
 export const host: Host = {
   readFile: (path) => readFileSync(join(LIBRARY_ROOT, path)),
 
@@ -40,7 +42,7 @@ export const host: Host = {
     if (application) url.searchParams.set('application_name', application);
     await db.query(`DO $$ BEGIN
       CREATE ROLE ${role} LOGIN PASSWORD '${url.password}';
-    EXCEPTION WHEN duplicate_object OR unique_violation THEN -- the server has it already
+    EXCEPTION WHEN duplicate_object OR unique_violation THEN -- The role already exists.
     END $$`);
     return openDatabase(url.href, db.server);
   },
@@ -60,12 +62,13 @@ async function startPodProcess({ url }: Database, settings: PodSettings): Promis
   });
   let isEnded = false;
 
-  return podOf({
+  return createPodHandle({
     messages: () =>
       server.lines.filter((line) => line.startsWith('{"type"')).map((line) => JSON.parse(line)),
     async resume() {
       const resumed = server.line(lineOf('resumed')).then(() => true);
-      // It says that it's frozen just before it is. If we were faster, it needs another signal.
+      // A pod reports that it is frozen just before it stops. A SIGCONT that arrives in between has no
+      // effect, so the signal is repeated until the pod reports that it has resumed.
       do server.resume();
       while (!(await Promise.race([resumed, setTimeout(100)])));
     },

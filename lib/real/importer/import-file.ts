@@ -3,9 +3,9 @@ import type { Queries } from '../servers/database';
 /** A price file that a store has uploaded. */
 export interface PriceFile {
   file: string;
-  /** Its place in the order of the store's uploads. */
+  /** The file's sequence number among the store's uploads. */
   upload: number;
-  /** In cents. */
+  /** Each product's price in cents. */
   prices: Record<string, number>;
 }
 
@@ -14,11 +14,12 @@ export type Outcome =
   | 'imported'
   /** Another pod has the lock. */
   | 'held'
-  /** A newer grant has written. */
+  /** A pod with a higher token has already written. */
   | 'fencedOut'
   /** The store has this file already, or a newer one. */
   | 'superseded';
 
+/** The points at which a test can freeze a pod. */
 export const FREEZE_POINTS = [
   'after-acquire',
   'before-write',
@@ -33,14 +34,14 @@ export const FREEZE_POINTS = [
  */
 export type FreezePoint = (typeof FREEZE_POINTS)[number];
 
-/** What a pod counts for the monitoring. */
+/** The metrics that a pod exposes for monitoring. */
 export interface Metrics {
   imports_total: number;
   fenced_write_rejected_total: number;
   lease_acquisition_seconds: number;
 }
 
-/** What an import needs of the pod that runs it. */
+/** What an import needs from the pod that runs it. */
 export interface PodContext {
   name: string;
   db: Queries;
@@ -49,12 +50,12 @@ export interface PodContext {
   now(): Date;
   /** Called wherever the pod can be frozen. */
   at(point: FreezePoint): unknown;
-  /** Called with each answer of the database. */
+  /** Called with each reply from the database. */
   log(event: { did: string; token: bigint; answer?: string }): unknown;
 }
 
-/** A pod that works in this process. */
-export const podHere = (
+/** Returns the context for a pod that runs in this process, with the real clock and no log. */
+export const createPodContext = (
   db: Queries,
   name: string,
   at: PodContext['at'] = () => {},
@@ -70,7 +71,10 @@ export const podHere = (
 /** A way to import a file, such as `importFile`. */
 export type Import = (pod: PodContext, store: number, file: PriceFile) => Promise<Outcome>;
 
-/** Imports a price file: gets the store's lock, writes the prices in two batches, publishes them. */
+/**
+ * Imports a price file, and returns how the import ended. It acquires the store's lock, writes the
+ * prices in two batches, publishes them, and releases the lock.
+ */
 export async function importFile(
   { name, db, metrics, now, at, log }: PodContext,
   store: number,

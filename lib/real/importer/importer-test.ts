@@ -31,10 +31,10 @@ export async function openImporterTest(
   await shop.query('DELETE FROM import_lock WHERE store_id <> $1', [STORE]);
   await shop.query('DELETE FROM store_catalogue WHERE store_id <> $1', [STORE]);
   const pods: Promise<Pod>[] = [];
-  let isOver = false;
+  let hasEnded = false;
   const test: ImporterTest = {
     async startPod(day, { freezeAt } = {}) {
-      if (isOver)
+      if (hasEnded)
         throw new Error(
           'startPod was called after the test had ended. Put `await` before each call in your test.',
         );
@@ -58,7 +58,7 @@ export async function openImporterTest(
   return {
     test,
     async end() {
-      isOver = true;
+      hasEnded = true;
       for (const pod of pods) await pod.then(({ end }) => end()).catch(() => {});
       await shop.end();
     },

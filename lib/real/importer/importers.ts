@@ -1,8 +1,8 @@
 import { type Import, importFile, type PodContext } from './import-file';
 
-/** An importer, by what it does differently from `importer.sql` and `importFile`. */
+/** A variant of the importer, described by how it differs from `importer.sql` and `importFile`. */
 export interface Importer {
-  /** Pieces of `importer.sql`, and what stands in their place. */
+  /** Maps passages of `importer.sql` to their replacements. */
   sql?: Record<string, string>;
   import?: Import;
 }
@@ -10,10 +10,10 @@ export interface Importer {
 const tokenRule = 'p_token < store.fence';
 const fileRule = 'p_upload <= store.upload';
 const nextToken = 'token = token + 1';
-/** The checks of the file would hide a mistake with tokens. */
+/** Turns off the rules about the file, because they would hide a mistake in the handling of tokens. */
 const noFileRule = { [fileRule]: 'false', "store.incoming = '{}'": 'false' };
 
-/** Importers that are right, the course's own first. */
+/** The correct importers. The first is the one that the lessons use. */
 export const rightImporters = {
   'compares tokens and files': {},
   'raises the fence with the grant': {
@@ -105,10 +105,11 @@ export const brokenImporters = {
   },
 } satisfies Record<string, Importer>;
 
+/** All correct and broken importers, by name. */
 export const importers = { ...rightImporters, ...brokenImporters };
 export type ImporterName = keyof typeof importers;
 
-/** Looks up a name that a learner may have typed. */
+/** Returns the importer with this name. If a learner has mistyped it, the error lists the valid names. */
 export function importerNamed(name: ImporterName): Importer {
   if (Object.hasOwn(importers, name)) return importers[name];
   const names = Object.keys(importers).join('\n');

@@ -1,4 +1,4 @@
-// ShopStream's importer. With another host.ts, all of this runs in a browser.
+// ShopStream's importer. It also runs in a browser, because the pages replace host.ts.
 export { type FreezeRun, runFreeze } from './freeze';
 export type { FreezePoint, Outcome } from './import-file';
 export { type ImporterTest, openImporterTest } from './importer-test';

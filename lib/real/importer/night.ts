@@ -1,15 +1,15 @@
 import type { TraceRow } from '../../sim/trace';
 import type { Database } from '../servers/database';
 import { host } from './host';
-import { importFile, type Outcome, type PodContext, podHere } from './import-file';
+import { importFile, type Outcome, type PodContext, createPodContext } from './import-file';
 import { type Day, readPriceFile } from './price-file';
 import { createShop, type Shop } from './shop';
 
-/** The database as somebody finds it at two in the morning. */
+/** The database during an incident, in which old prices have replaced the current ones. */
 export interface Night extends Shop {
-  /** Imports a file as a pod, under a new grant. */
+  /** Imports a file as the named pod, with a new token, and returns how the import ended. */
   import(pod: string, store: number, day: Day): Promise<Outcome>;
-  /** Runs the script again, and says what came of it. */
+  /** Runs the script again, and returns `done` or the database's error. */
   runScript(): Promise<string>;
 }
 
@@ -21,7 +21,7 @@ export interface RecordedNight extends Night {
 
 const AFFECTED_STORE = 17;
 
-/** Lets two pods import files all evening, and then something that puts old prices back. */
+/** Sets up an incident and returns its database. Two pods import files, and then old prices reappear. */
 export async function startNight(postgres: Database): Promise<RecordedNight> {
   const shop = await createShop(postgres);
   const script = await host.logIn(shop, 'scripts', 'reprice.js');
@@ -48,7 +48,7 @@ export async function startNight(postgres: Database): Promise<RecordedNight> {
         const row = store === AFFECTED_STORE && rowOf(pod, file.file, event);
         return row && record(row);
       };
-      return importFile({ ...podHere(db, pod), log }, store, file).finally(db.end);
+      return importFile({ ...createPodContext(db, pod), log }, store, file).finally(db.end);
     },
     async runScript() {
       const { file, upload, prices } = readPriceFile('monday');
@@ -69,10 +69,10 @@ export async function startNight(postgres: Database): Promise<RecordedNight> {
 
   for (const store of [17, 23, 42, 58]) await night.import('pod-a', store, 'monday');
   for (const store of [17, 23]) await night.import('pod-b', store, 'tuesday');
-  // Monday's file of store 58 comes twice: it's granted a token, and there's nothing to write.
+  // Store 58 uploads Monday's file twice. The second import gets a token, but has nothing to write.
   await night.import('pod-b', 58, 'monday');
   await night.runScript();
-  // A pod has just got the lock of store 42, and hasn't written yet.
+  // A pod has just acquired the lock of store 42, and hasn't written yet.
   await shop.query(`SELECT acquire_import(42, 'pod-b', '1 day', now())`);
   return night;
 }

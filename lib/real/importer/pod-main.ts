@@ -1,4 +1,4 @@
-// A pod's process: imports one price file, and prints a line of JSON for each message.
+// The entry point of a pod's process. It imports one price file, and prints each report as a line of JSON.
 import { writeSync } from 'node:fs';
 import { openDatabase } from '../servers/postgres';
 import { type PodSettings, runPod } from './pod';
@@ -6,7 +6,7 @@ import { type PodSettings, runPod } from './pod';
 async function main(url: string, settings: PodSettings): Promise<void> {
   const connection = await openDatabase(url).connect();
   await runPod(connection, settings, {
-    // Written at once, since a frozen process can't catch up on it.
+    // The write is synchronous, because a frozen process can't flush a buffer.
     report: (message) => writeSync(1, `${JSON.stringify(message)}\n`),
     freeze: () => process.kill(process.pid, 'SIGSTOP'),
   });

@@ -1,27 +1,29 @@
+// A pod imports one price file. This file has the code that runs both in Node and in a page. In Node,
+// `host.ts` starts each pod as a process, whose entry point is `pod-main.ts`.
 import type { Queries } from '../servers/database';
 import {
   type FreezePoint,
   importFile,
   type Metrics,
   type Outcome,
-  podHere,
+  createPodContext,
   type PriceFile,
 } from './import-file';
 import { type ImporterName, importerNamed } from './importers';
 
-/** What a pod is told. */
+/** The settings with which a pod starts. */
 export interface PodSettings {
   name: string;
   store: number;
   file: PriceFile;
-  /** Where it's frozen, the first time that it gets there. */
+  /** The pod is frozen when it first reaches this point. */
   freezeAt?: FreezePoint;
-  /** How far its clock is ahead. */
+  /** How far the pod's clock is ahead of the real time. */
   clockMs: number;
   importer: ImporterName;
 }
 
-/** Something that a pod did, and what the database answered. */
+/** A request that a pod made, and the database's reply. */
 export interface PodEvent {
   did: string;
   token: string;
@@ -44,15 +46,15 @@ export interface Pod {
   end(): Promise<void>;
 }
 
-type PodNews =
+type PodUpdate =
   | { type: 'started' | 'frozen' | 'resumed' }
   | ({ type: 'event' } & PodEvent)
   | { type: 'done'; outcome: Outcome | 'failed' };
 
-/** What a pod reports, each time with its metrics, since a frozen pod can't be asked. */
-export type PodMessage = PodNews & { metrics: Metrics };
+/** A pod's report. Every report includes the metrics, because a frozen pod can't be asked for them. */
+export type PodMessage = PodUpdate & { metrics: Metrics };
 
-/** What differs between a process and a task. */
+/** The operations that differ between a process and a task. */
 interface PodControls {
   messages(): PodMessage[];
   resume(): Promise<void>;
@@ -61,8 +63,8 @@ interface PodControls {
   end(): Promise<void>;
 }
 
-/** The handle of a pod that has started and, if it's to freeze, has got that far. */
-export function podOf({ messages, resume, finished, end }: PodControls): Pod {
+/** Returns the handle for a pod that has started and has reached its freeze point, if it has one. */
+export function createPodHandle({ messages, resume, finished, end }: PodControls): Pod {
   let isFrozen = messages().some(({ type }) => type === 'frozen');
   return {
     async resume() {
@@ -91,21 +93,21 @@ export function podOf({ messages, resume, finished, end }: PodControls): Pod {
 
 interface PodHooks {
   report(message: PodMessage): void;
-  /** Returns, or settles, when the pod may go on. */
+  /** Freezes the pod, and returns or settles when the pod is resumed. */
   freeze(): unknown;
 }
 
 /** A frozen transaction keeps its row locked, and only this timeout frees it. */
 const BEGIN = `BEGIN; SET LOCAL idle_in_transaction_session_timeout = '3 s'`;
 
-/** What a pod does, be it a process or a task: imports one file, and reports each step. */
+/** Imports one file and reports each step. This is a pod's work, whether it is a process or a task. */
 export async function runPod(db: Queries, settings: PodSettings, hooks: PodHooks): Promise<void> {
   const { name, store, file, clockMs, freezeAt, importer } = settings;
   const inTransaction = freezeAt === 'in-transaction';
   const freezePoint = inTransaction ? 'between-batches' : freezeAt;
   let wasFrozen = false;
 
-  const pod = podHere(db, name, at);
+  const pod = createPodContext(db, name, at);
   pod.now = () => new Date(Date.now() + clockMs);
   pod.log = async (event) => {
     const sql = 'SELECT file, fence::text FROM store_catalogue WHERE store_id = $1';
@@ -114,8 +116,8 @@ export async function runPod(db: Queries, settings: PodSettings, hooks: PodHooks
     report({ type: 'event', ...event, token: String(event.token), catalogue });
   };
 
-  function report(news: PodNews): void {
-    hooks.report({ ...news, metrics: { ...pod.metrics } });
+  function report(update: PodUpdate): void {
+    hooks.report({ ...update, metrics: { ...pod.metrics } });
   }
 
   async function at(point: FreezePoint): Promise<void> {
@@ -134,7 +136,7 @@ export async function runPod(db: Queries, settings: PodSettings, hooks: PodHooks
   report({ type: 'done', outcome });
 }
 
-/** Starts a pod as a task that waits where it's to freeze. A page has no processes. */
+/** Starts a pod as an async task, because a page has no processes. The task waits at its freeze point. */
 export async function startPodTask(db: Queries, settings: PodSettings): Promise<Pod> {
   if (settings.freezeAt === 'in-transaction') {
     throw new Error(
@@ -145,7 +147,7 @@ export async function startPodTask(db: Queries, settings: PodSettings): Promise<
   const frozen = signal();
   const resumed = signal();
   let isEnded = false;
-  // A task can't be killed, but it can be kept from the database.
+  // A task can't be killed, so ending it cuts off its access to the database instead.
   const query: Queries['query'] = (sql, values) =>
     isEnded
       ? Promise.reject(new Error("This pod has been stopped, so it can't send any more queries."))
@@ -160,7 +162,7 @@ export async function startPodTask(db: Queries, settings: PodSettings): Promise<
   });
   if (settings.freezeAt) await Promise.race([frozen.received, finished]);
 
-  return podOf({
+  return createPodHandle({
     messages: () => messages,
     resume: async () => resumed.send(),
     finished: () => finished,

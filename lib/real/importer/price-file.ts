@@ -2,10 +2,11 @@ import { host } from './host';
 import type { PriceFile } from './import-file';
 import { parsePrices } from './parse-prices';
 
+/** The days for which there is a price file, in the order of upload. */
 export const DAYS = ['monday', 'tuesday'] as const;
 export type Day = (typeof DAYS)[number];
 
-/** Reads one of store 17's files, anew each time, since a learner may have changed it. */
+/** Returns one of store 17's price files. It is read on every call, because a learner may have edited it. */
 export function readPriceFile(day: Day): PriceFile {
   if (!DAYS.includes(day)) {
     throw new Error(`There is no price file for ${JSON.stringify(day)}. Use ${DAYS.join(' or ')}.`);

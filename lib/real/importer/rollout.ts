@@ -1,10 +1,10 @@
 import type { Database } from '../servers/database';
-import { type Import, importFile, type PodContext, podHere } from './import-file';
+import { type Import, importFile, type PodContext, createPodContext } from './import-file';
 import type { ImporterName } from './importers';
 import { type Day, readPriceFile } from './price-file';
 import { createShop, type Shop } from './shop';
 
-/** The stages of the rollout: what the database checks, and what else pods may do. */
+/** The stages of the rollout. `importer` sets what the database compares, and `sql` sets the pods' rights. */
 const STAGES: { stage: string; importer: ImporterName; sql: string }[] = [
   {
     stage: 'before',
@@ -34,11 +34,12 @@ const importWithoutToken: Import = async ({ db, name, at }, store, { file, price
 };
 
 const PODS = { old: importWithoutToken, new: importFile };
-type Age = keyof typeof PODS;
+type PodVersion = keyof typeof PODS;
 
 /**
- * Lets old and new pods work side by side in each stage. A gets the lock for Monday's file, and its
- * lease ends before it writes. B imports Tuesday's file. Then A goes on.
+ * Runs every pair of old and new pods in each stage of the rollout, and returns one table row per stage.
+ * Pod A acquires the lock for Monday's file, and its lease expires before it writes. Pod B imports
+ * Tuesday's file, and then A resumes.
  */
 export async function runRollout(postgres: Database): Promise<Record<string, string>[]> {
   const rows: Record<string, string>[] = [];
@@ -49,7 +50,7 @@ export async function runRollout(postgres: Database): Promise<Record<string, str
     let store = 0;
     for (const a of ['old', 'new'] as const) {
       for (const b of ['old', 'new'] as const) {
-        row[`A ${a}, B ${b}`] = await wakeUpLate(shop, ++store, a, b);
+        row[`A ${a}, B ${b}`] = await runLateWrite(shop, ++store, a, b);
       }
     }
     rows.push(row);
@@ -58,11 +59,18 @@ export async function runRollout(postgres: Database): Promise<Record<string, str
   return rows;
 }
 
-async function wakeUpLate(shop: Shop, store: number, a: Age, b: Age): Promise<string> {
-  // Read here, so that a bad file is an error and not a pod that fails.
+async function runLateWrite(
+  shop: Shop,
+  store: number,
+  a: PodVersion,
+  b: PodVersion,
+): Promise<string> {
+  // The files are read first, so that an invalid file throws instead of counting as a failed pod.
   const files = { monday: readPriceFile('monday'), tuesday: readPriceFile('tuesday') };
-  const run = (age: Age, day: Day, at?: PodContext['at']) =>
-    PODS[age](podHere(shop.pods, `${age} pod`, at), store, files[day]).catch(() => 'failed');
+  const run = (age: PodVersion, day: Day, at?: PodContext['at']) =>
+    PODS[age](createPodContext(shop.pods, `${age} pod`, at), store, files[day]).catch(
+      () => 'failed',
+    );
 
   let outcomeOfB = '';
   const outcome = await run(a, 'monday', async (point) => {

@@ -26,11 +26,14 @@ export async function createShop(
   return { ...db, pods, end };
 }
 
-/** `importer.sql` as this importer has it. */
+/** Returns the text of `importer.sql` with the importer's replacements applied. */
 function sqlOf({ sql: replacements = {} }: Importer): string {
   let text = new TextDecoder().decode(host.readFile('lib/real/importer.sql'));
   for (const [from, to] of Object.entries(replacements)) {
-    if (text.split(from).length !== 2) throw new Error(`importer.sql has to contain once: ${from}`);
+    if (text.split(from).length !== 2)
+      throw new Error(
+        `This importer replaces "${from}" in lib/real/importer.sql, but the file doesn't contain that text exactly once. Undo your changes to that part of the file.`,
+      );
     text = text.replace(from, () => to);
   }
   return text;

@@ -1,4 +1,4 @@
-// Runs BullMQ's workers one at a time for lesson 20, and records what happens to their jobs.
+// Runs BullMQ's workers one at a time for lesson 20, and records what happens to their jobs and emails.
 import type { EventEmitter } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { Recording } from '../servers/recording';

@@ -1,4 +1,4 @@
-// The course's own copies of programs: where they are, and how they get there.
+// Locates and installs the course's own copies of the servers' programs, which come from conda-forge.
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,18 +9,18 @@ import { isClosedToPostgres } from './postgres-user';
 export interface CondaPackage {
   name: string;
   versions: string;
-  /** The file of it that we run, relative to its prefix. */
+  /** The file that the course runs, relative to the directory where the package is installed. */
   file: string;
 }
 
 const VENV = join(LIBRARY_ROOT, '.venv');
 const PYTHON = join(VENV, 'bin/python');
 const INSTALLER = join(LIBRARY_ROOT, 'lib/real/servers/install.py');
-/** Everybody can read it, and only root can put a program there. */
+/** Every user can read this directory, and only root can put a program in it. */
 const SHARED_DIRECTORY = '/var/cache/lease-lab';
 const INSTALL_LIMIT_MINUTES = 15;
 
-/** The path of the package's file, if the package is completely installed. */
+/** Returns the path of the package's file, if the package is completely installed. */
 export function installedFile(pkg: CondaPackage): string | undefined {
   if (!existsSync(VENV)) return undefined;
   const { spec, prefix, file } = installationOf(pkg);
@@ -29,12 +29,12 @@ export function installedFile(pkg: CondaPackage): string | undefined {
   return isStamped && existsSync(file) ? file : undefined;
 }
 
-/** False where the package is another project's dependency. */
+/** Returns whether the installer's Python exists. It doesn't when Lease Lab is another project's dependency. */
 export function hasInstaller(): boolean {
   return existsSync(PYTHON);
 }
 
-/** Why there's no use in trying to install, if that's so. */
+/** Returns the reason why nothing can be installed, or `undefined` if an installation may succeed. */
 export function obstacleToInstalling(): string | undefined {
   if (process.platform === 'win32') return 'on Windows, the servers need WSL';
   if (process.env.LEASE_LAB_OFFLINE) return 'LEASE_LAB_OFFLINE is set';

@@ -7,14 +7,14 @@ import { setTimeout } from 'node:timers/promises';
 import { requireProgram } from './programs';
 import { createPrivateDirectory, startServer } from './server';
 
-/** An etcd server, spoken to through its JSON gateway. */
+/** An etcd server, which is accessed through its JSON gateway. */
 export interface Etcd {
   /**
-   * Sends a request, such as `send('lease/grant', { TTL: 10 })`, and returns the answer. etcd's
-   * pages say what there is: https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/
+   * Sends a request, such as `send('lease/grant', { TTL: 10 })`, and returns the reply. etcd's
+   * documentation describes the requests: https://etcd.io/docs/v3.5/dev-guide/api_grpc_gateway/
    */
   send(path: string, request: object): Promise<any>;
-  /** Ends it at once. */
+  /** Ends the server immediately. */
   end(): Promise<void>;
 }
 
@@ -22,7 +22,7 @@ export interface Etcd {
 export interface EtcdCluster {
   /** The nodes that still run. */
   readonly nodes: Etcd[];
-  /** Kills the leader, and waits until the others have elected a new one, or have given it up. */
+  /** Kills the leader, and waits until the others have elected a new one, or have no leader. */
   killLeader(): Promise<void>;
   /** Ends all nodes at once. */
   end(): Promise<void>;
@@ -30,11 +30,11 @@ export interface EtcdCluster {
 
 interface NodeStatus {
   header: { member_id: string };
-  /** Left out if the node knows of none. */
+  /** This field is missing if the node knows of no leader. */
   leader?: string;
 }
 
-const ELECTS_WITHIN_MS = 60_000;
+const ELECTION_TIMEOUT_MS = 60_000;
 /** The shortest limit on a socket's path, which is that of macOS. */
 const MAX_SOCKET_PATH_BYTES = 103;
 
@@ -55,7 +55,7 @@ export async function startEtcdBackend(
 /** Starts a new, empty etcd of several nodes. It ends with this process. */
 export async function startEtcdCluster(size = 3): Promise<EtcdCluster> {
   if (!Number.isInteger(size) || size < 1 || size > 9) {
-    throw new RangeError(`A cluster has 1 to 9 nodes, not ${size}.`);
+    throw new RangeError(`An etcd cluster can't have ${size} nodes. Choose 1 to 9 nodes.`);
   }
   return startCluster('etcd cluster', size);
 }
@@ -68,7 +68,7 @@ export async function etcdLeader({ nodes }: EtcdCluster): Promise<Etcd | undefin
   return nodes.find((_, i) => statuses[i].leader === statuses[i].header.member_id);
 }
 
-/** By name, so that a cell that's run again replaces its cluster, whatever the size. */
+/** Clusters are kept by name, so that running a cell again replaces its cluster, even with another size. */
 const clusters = new Map<string, EtcdCluster>();
 
 async function startCluster(
@@ -88,7 +88,10 @@ async function startCluster(
     },
     async killLeader() {
       const leader = await awaitElection(cluster.nodes, hasQuorum());
-      if (!leader) throw new Error(`There's no leader with ${running.size} of ${size} nodes.`);
+      if (!leader)
+        throw new Error(
+          `The cluster has no leader with ${running.size} of ${size} nodes running, because an election needs a majority. Start a new cluster.`,
+        );
       await leader.end();
       await awaitElection(cluster.nodes, hasQuorum());
     },
@@ -114,12 +117,12 @@ async function startCluster(
         program,
         ...flags(number, numbers),
       ],
-      // What etcd logs differs from version to version.
-      ready: async () => (await ask(socket, '/health')).ok,
+      // The health endpoint is polled, because etcd's log messages differ between versions.
+      ready: async () => (await sendHttp(socket, '/health')).ok,
     });
     const node: Etcd = {
       async send(path, request) {
-        const { ok, body } = await ask(socket, `/v3/${path}`, JSON.stringify(request)).catch(
+        const { ok, body } = await sendHttp(socket, `/v3/${path}`, JSON.stringify(request)).catch(
           async (error: unknown) => {
             throw await server.explain(error);
           },
@@ -135,7 +138,7 @@ async function startCluster(
     running.add(node);
   }
 
-  // All at once, since none is ready before a majority runs.
+  // The nodes start concurrently, because no node is ready until a majority is running.
   const starts = await Promise.allSettled(numbers.map(startNode));
   const failed = starts.find((start) => start.status === 'rejected');
   if (!failed) return Object.assign(cluster, { directory: directory.path });
@@ -143,7 +146,7 @@ async function startCluster(
   throw failed.reason;
 }
 
-// These are file names. etcd 3.4 wants even a socket's name in the form host:port.
+// These are file names. etcd 3.4 requires even a socket's name in the form host:port.
 const clientSocket = (node: number): string => `127.0.0.1:1${node}`;
 const peerSocket = (node: number): string => `127.0.0.1:2${node}`;
 
@@ -159,9 +162,9 @@ function flags(node: number, all: number[]): string[] {
   ];
 }
 
-/** Waits until all nodes follow one of them or, without a quorum, nobody. Returns the leader. */
+/** Waits until all nodes agree on a leader, and returns it. Without a quorum, it waits until they have none. */
 async function awaitElection(nodes: Etcd[], hasQuorum: boolean): Promise<Etcd | undefined> {
-  const deadline = performance.now() + ELECTS_WITHIN_MS;
+  const deadline = performance.now() + ELECTION_TIMEOUT_MS;
   while (performance.now() < deadline) {
     const statuses: NodeStatus[] = await Promise.all(
       nodes.map((node) => node.send('maintenance/status', {})),
@@ -171,10 +174,12 @@ async function awaitElection(nodes: Etcd[], hasQuorum: boolean): Promise<Etcd | 
     if (hasQuorum ? leader : allFollow(undefined)) return leader;
     await setTimeout(50);
   }
-  throw new Error(`etcd's election didn't end within ${ELECTS_WITHIN_MS / 1000} s.`);
+  throw new Error(
+    `etcd's election didn't end within ${ELECTION_TIMEOUT_MS / 1000} s. Start a new cluster.`,
+  );
 }
 
-async function ask(
+async function sendHttp(
   socketPath: string,
   path: string,
   body?: string,

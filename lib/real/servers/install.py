@@ -29,7 +29,7 @@ def main() -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if args.file.exists() and stamp.exists() and stamp.read_bytes() == wanted:
             return  # Another process installed it while we waited.
-        # The stamp goes first and comes last, so an interruption never leaves a stamped half.
+        # The stamp is removed first and written last, so an interrupted installation never looks complete.
         stamp.unlink(missing_ok=True)
         shutil.rmtree(args.prefix, ignore_errors=True)
         asyncio.run(fetch(args.spec, args.prefix, args.cache))

@@ -2,8 +2,8 @@
 export type NodeRedlockVersion = '4.2.0' | '5.0.0-beta.2';
 
 /**
- * Connects node-redlock to some Redis servers. What it returns tries once to get a lock, and says
- * how long the lease still lasts by the library's own account, or `refused`.
+ * Connects node-redlock to Redis servers, and returns a function that makes one attempt to acquire a
+ * lock. That function returns the lease's remaining milliseconds according to the library, or `refused`.
  */
 export async function nodeRedlock(
   version: NodeRedlockVersion,
@@ -12,7 +12,7 @@ export async function nodeRedlock(
   const { Redis } = await import('ioredis');
   const clients = servers.map(({ url }) => new Redis(url).on('error', () => {}));
   const isOld = version === '4.2.0';
-  // Neither has types that fit.
+  // Neither version has usable type declarations.
   const Redlock = isOld ? require('redlock') : require('redlock-5').default;
   const redlock = new Redlock(clients, { retryCount: 0 });
   const acquire = (key: string, ttlMs: number) => redlock.acquire(isOld ? key : [key], ttlMs);

@@ -1,10 +1,10 @@
-// PostgreSQL refuses to run as root, so root runs it as `nobody`, who has to reach its files.
+// PostgreSQL refuses to run as root, so root runs it as the user `nobody`, who needs access to its files.
 import { realpathSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 const OTHERS_MAY_ENTER = 0o001;
 
-/** Whether we are root, and the user that PostgreSQL then runs as can't enter this directory. */
+/** Returns whether this process runs as root and the user `nobody` can't enter the directory. */
 export function isClosedToPostgres(directory: string): boolean {
   if (process.getuid?.() !== 0) return false;
   for (let path = realpathSync(directory); path !== dirname(path); path = dirname(path)) {

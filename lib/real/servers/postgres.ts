@@ -7,7 +7,10 @@ import { requireProgram } from './programs';
 import { isClosedToPostgres } from './postgres-user';
 import { freePort, startServer, type Server } from './server';
 
-/** PostgreSQL refuses to run as root. Without a password, anybody could run programs through it. */
+/**
+ * PostgreSQL refuses to run as root, so root runs this script again as the user `nobody`. The server
+ * requires a password, because any local user could otherwise run programs through it.
+ */
 const START = `
 if [ "$(id -u)" = 0 ]; then
   chown 65534:65534 . || exit
@@ -19,7 +22,10 @@ echo "$PASSWORD" > password
 exec "$PROGRAMS/postgres" -D data -h 127.0.0.1 -p "$PORT" -k '' -F -B 16MB \\
   -c timezone=UTC -c dynamic_shared_memory_type=mmap`;
 
-/** Starts a new PostgreSQL with an empty database. It ends with this process, or when another of its name starts. */
+/**
+ * Starts a PostgreSQL server, and returns its empty database. The server ends with this process, or
+ * when another server with the same name starts.
+ */
 export async function startPostgres(name = 'PostgreSQL'): Promise<Database> {
   const program = await requireProgram('postgres');
   const port = await freePort();
@@ -37,7 +43,7 @@ export async function startPostgres(name = 'PostgreSQL'): Promise<Database> {
       // On macOS, PostgreSQL doesn't start without a valid locale.
       LC_ALL: 'C',
     },
-    // Killed, it would leave shared memory behind.
+    // SIGKILL would leave the server's shared memory behind.
     endWith: 'QUIT',
   });
   const db = openDatabase(`postgres://course:${password}@127.0.0.1:${port}/postgres`, server);
@@ -45,15 +51,15 @@ export async function startPostgres(name = 'PostgreSQL'): Promise<Database> {
   return { ...db, end };
 }
 
-/** Opens a database. */
+/** Returns a connection pool for the database at a URL. With `server`, errors say if the server has ended. */
 export function openDatabase(url: string, server?: Server): Database {
-  // Loaded here, because most lessons need no database.
+  // The client is loaded here, because most lessons need no database.
   const { Client, DatabaseError, Pool, types } = require('pg') as typeof import('pg');
   const getTypeParser: typeof types.getTypeParser = (id: number, format?: any) =>
     id === types.builtins.INT8 ? BigInt : types.getTypeParser(id, format);
   const settings = { connectionString: url, types: { getTypeParser } };
   const pool = new Pool(settings);
-  // A broken connection shows itself in the next query.
+  // This event can be ignored, because the next query reports a broken connection.
   pool.on('error', () => {});
   const explain = async (error: unknown): Promise<never> => {
     // Codes that begin with 57P say that the server is going down.

@@ -1,4 +1,5 @@
-// Finds the servers' programs: conda-forge's, installed at first need, or else the system's.
+// Finds the servers' programs. conda-forge's build is installed when it is first needed, and the
+// system's program is the fallback.
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import {
@@ -29,16 +30,16 @@ interface ProgramSources {
   conda?: CondaPackage;
   /** The download is so large that it happens only when a lesson or a command asks for this program. */
   isOnDemand?: boolean;
-  /** Where the system may have it, the best first. */
+  /** Returns the paths where the system may have the program, in order of preference. */
   systemPaths(): string[];
-  /** How to get it for the system, as the end of a sentence. */
+  /** How to install the program on the system, worded as the end of a sentence. */
   advice: string;
 }
 
 const PROGRAMS: Record<Program, ProgramSources> = {
   redis: {
     title: 'Redis',
-    // DELEX came with 8.4.
+    // The lessons use DELEX, which was added in Redis 8.4.
     conda: { name: 'redis-server', versions: '>=8.4,<9', file: 'bin/redis-server' },
     systemPaths: () => onPath('redis-server'),
     advice: 'install it with `brew install redis` or `sudo apt install redis-server`',
@@ -65,7 +66,7 @@ const PROGRAMS: Record<Program, ProgramSources> = {
     systemPaths: () => below('/usr/lib', 'faketime/libfaketimeMT.so.1'),
     advice: 'install it with `sudo apt install libfaketime` (Linux only)',
   },
-  // Not from conda-forge, because it needs 500 MB of Java.
+  // ZooKeeper isn't installed from conda-forge, because it needs 500 MB of Java.
   zookeeper: {
     title: 'ZooKeeper',
     systemPaths: () =>
@@ -92,26 +93,26 @@ export const INSTALLED_BY_DEFAULT = PROGRAM_NAMES.filter(
   (program) => PROGRAMS[program].conda && !PROGRAMS[program].isOnDemand,
 );
 
-/** Whether the system has a program, or conda-forge has a build of it for this platform. */
+/** Returns whether the system has a program, or conda-forge has a build of it for this platform. */
 export function isObtainable(program: Program): boolean {
   return Boolean(PROGRAMS[program].conda ?? locateProgram(program));
 }
 
-/** Each attempt to install, and why it failed. Five nodes that start at once share one. */
+/** The current attempt to install each program, with its reason for failing. Concurrent starts share it. */
 const attempts = new Map<Program, Promise<string | undefined>>();
 
-/** The path of a program, which is installed if need be. The error says how to get it. */
+/** Returns the path of a program, installing it if necessary. If that fails, the error says how to get it. */
 export async function requireProgram(program: Program): Promise<string> {
   if (!attempts.has(program)) attempts.set(program, tryToInstall(PROGRAMS[program]));
   const failure = await attempts.get(program);
   const found = locateProgram(program);
-  // While the system's program serves, no later start waits for another failed download.
+  // If the system's program is used, the failure is remembered, so later starts don't retry the download.
   if (found?.source !== 'system') attempts.delete(program);
   if (!found) throw new Error(howToGet(program, failure));
   return found.path;
 }
 
-/** Installs programs ahead of a time limit. Returns a sentence for each that can't be had. */
+/** Installs programs before a time limit starts, and returns a message for each unavailable program. */
 export async function preparePrograms(
   programs: readonly Program[] = INSTALLED_BY_DEFAULT,
 ): Promise<string[]> {
@@ -122,18 +123,19 @@ export async function preparePrograms(
   return missing;
 }
 
-/** Where a program is now. Installs nothing. */
+/** Returns where a program is, or `undefined` if it is missing. It never installs anything. */
 export function locateProgram(program: Program): ProgramLocation | undefined {
   const { conda, systemPaths } = PROGRAMS[program];
   const own = conda && installedFile(conda);
   if (own) return { path: own, source: 'conda-forge' };
   const path = systemPaths().find(existsSync);
   if (!path) return undefined;
-  // initdb is beside the real postgres. Redis, though, acts by the name that it's called by.
+  // A link to postgres is resolved, because initdb is beside the real file. Other links are kept, because
+  // Redis behaves differently depending on the name that it is started with.
   return { path: program === 'postgres' ? realpathSync(path) : resolve(path), source: 'system' };
 }
 
-/** One sentence on what to do about a missing program. */
+/** Returns a sentence that says what to do about a missing program. */
 export function howToGet(program: Program, failure?: string): string {
   const { title, conda, isOnDemand, advice } = PROGRAMS[program];
   const problem = failure ? `couldn't be installed (${failure})` : 'is missing';
@@ -170,7 +172,7 @@ function onPath(file: string): string[] {
   return directories.map((directory) => join(directory, file));
 }
 
-/** The file in each subdirectory, the highest version first. */
+/** Returns the file's path in each subdirectory, with the highest version first. */
 function below(directory: string, file: string): string[] {
   if (!existsSync(directory)) return [];
   return readdirSync(directory)

@@ -1,13 +1,13 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
-/** Stands in front of a server and can hold its replies. Requests always pass. */
+/** A TCP proxy that can delay a server's replies. It always forwards requests. */
 export interface Proxy {
   /** The server's address through the proxy. */
   url: string;
-  /** Holds all replies from now on, and settles when the first has come. */
+  /** Holds back all replies from now on. The promise resolves when the first reply is held. */
   holdReplies(): Promise<void>;
-  /** Lets the held replies go, and all later ones. */
+  /** Delivers the held replies, and stops holding back later ones. */
   passReplies(): void;
   /** Closes all connections. */
   end(): void;
@@ -19,13 +19,13 @@ export async function startProxy(url: string): Promise<Proxy> {
   const sockets = new Set<Socket>();
   let gate: Promise<void> | undefined;
   let openGate = () => {};
-  let tellHeld = () => {};
+  let onReplyHeld = () => {};
 
   const proxy = createServer((client) => {
     const server = connect(Number(port), hostname);
     client.pipe(server);
     server.on('data', async (reply) => {
-      if (gate) tellHeld();
+      if (gate) onReplyHeld();
       await gate;
       client.write(reply);
     });
@@ -44,7 +44,7 @@ export async function startProxy(url: string): Promise<Proxy> {
     url: own.href,
     holdReplies() {
       gate = new Promise((resolve) => (openGate = resolve));
-      return new Promise((resolve) => (tellHeld = resolve));
+      return new Promise((resolve) => (onReplyHeld = resolve));
     },
     passReplies() {
       gate = undefined;

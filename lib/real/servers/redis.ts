@@ -7,21 +7,21 @@ import { createPrivateDirectory, freePort, startServer } from './server';
 
 /** A Redis server that keeps everything in memory, and a connection to it. */
 export interface Redis {
-  /** Its address, with the password. */
+  /** The server's URL, including the password. */
   url: string;
-  /** Sends a command, such as `send('SET', 'lock', 'a1', 'NX', 'PX', 30_000)`. */
+  /** Sends a command, such as `send('SET', 'lock', 'a1', 'NX', 'PX', 30_000)`, and returns the reply. */
   send(command: string, ...values: (string | number)[]): Promise<any>;
-  /** Starts it again after a crash. It has forgotten everything. */
+  /** Restarts the server, as after a crash. All of its data is lost. */
   restart(): Promise<void>;
-  /** Ends it at once, as a crash does. */
+  /** Ends the server immediately, as a crash would. */
   end(): Promise<void>;
 }
 
-/** A Redis server that copies another. */
+/** A Redis server that replicates a primary. */
 export interface Replica extends Redis {
-  /** Waits until it has everything. From then on nothing more reaches it. */
+  /** Waits until the replica has caught up, and then blocks all further replication. */
   cutOff(): Promise<void>;
-  /** Makes it a master, with what it has. */
+  /** Makes the replica a primary, with the data that it has received so far. */
   promote(): Promise<void>;
 }
 
@@ -31,7 +31,7 @@ if [ -n "$LIBFAKETIME" ]; then export LD_PRELOAD="$LIBFAKETIME"; fi
 exec "$0" redis.conf --bind 127.0.0.1 --port "$PORT" --save '' \\
   --repl-diskless-sync yes --repl-diskless-sync-delay 0`;
 
-// Redis lets whoever may talk to it write files.
+// Redis needs a password, because any client that can connect to it can make it write files.
 const PASSWORD = randomBytes(16).toString('hex');
 
 /** Starts a new, empty Redis. It ends with this process. */
@@ -39,21 +39,24 @@ export function startRedis(name = 'Redis'): Promise<Redis> {
   return launchRedis(name);
 }
 
-/** Starts several masters that know nothing of each other, as Redlock wants them. */
+/** Starts several independent primaries, as Redlock requires, and returns them. */
 export function startRedisNodes(count: number): Promise<Redis[]> {
   const names = Array.from({ length: count }, (_, i) => `Redis node ${i + 1}`);
   return Promise.all(names.map((name) => startRedis(name)));
 }
 
-/** Starts a replica of a Redis. */
-export async function startReplica(master: Redis): Promise<Replica> {
+/** Starts a replica of a Redis server, and returns it once it has caught up. */
+export async function startReplica(primary: Redis): Promise<Replica> {
   const replica = await startRedis('Redis replica');
-  const link = await startProxy(master.url);
+  const link = await startProxy(primary.url);
   await replica.send('REPLICAOF', '127.0.0.1', new URL(link.url).port);
   const catchUp = async () => {
-    // WAIT asks for what its own connection has sent, so there has to be something.
-    await master.send('PUBLISH', 'replicas', 'catch up');
-    if ((await master.send('WAIT', 1, 10_000)) === 0) throw new Error("The replica doesn't copy.");
+    // WAIT only covers the writes of its own connection, so that connection has to send one first.
+    await primary.send('PUBLISH', 'replicas', 'catch up');
+    if ((await primary.send('WAIT', 1, 10_000)) === 0)
+      throw new Error(
+        "The replica didn't catch up with its primary within 10 s. Run the cell that starts both again.",
+      );
   };
   await catchUp();
   return {
@@ -70,10 +73,10 @@ export async function startReplica(master: Redis): Promise<Replica> {
   };
 }
 
-/** `startRedis`, with more variables in its environment. */
+/** Starts a Redis server with additional environment variables. */
 async function launchRedis(name: string, env: Record<string, string> = {}): Promise<Redis> {
   const program = await requireProgram('redis');
-  // Loaded here, because most lessons need no Redis.
+  // The client is loaded here, because most lessons need no Redis.
   const { Redis: Client } = await import('ioredis');
   const port = await freePort();
   const url = `redis://:${PASSWORD}@127.0.0.1:${port}`;
@@ -85,7 +88,7 @@ async function launchRedis(name: string, env: Record<string, string> = {}): Prom
       // Redis doesn't start with a locale that isn't installed.
       env: { ...env, LC_ALL: 'C', PASSWORD, PORT: String(port) },
     });
-  // A broken connection shows itself in the next command.
+  // The error event can be ignored, because the next command reports a broken connection.
   const connect = () =>
     new Client(url, { maxRetriesPerRequest: 0, retryStrategy: () => null }).on('error', () => {});
 
@@ -113,26 +116,29 @@ async function launchRedis(name: string, env: Record<string, string> = {}): Prom
   };
 }
 
-/** A Redis server with a time of day of its own. */
+/** A Redis server that has its own wall clock. */
 export interface RedisWithClock extends Redis {
-  /** Sets its clock ahead, or with a negative number back. The machine's clock stays as it is. */
+  /** Moves the server's clock forward, or back if `ms` is negative. The machine's clock doesn't change. */
   jumpClock(ms: number): Promise<void>;
 }
 
-/** Starts a Redis whose clock can jump. That takes libfaketime, and so Linux. */
+/** Starts a Redis server whose clock can jump. It needs libfaketime, so it works only on Linux. */
 export async function startRedisWithClock(name = 'Redis with a clock'): Promise<RedisWithClock> {
   const libfaketime = await requireProgram('libfaketime');
   const directory = await createPrivateDirectory(name);
-  // LD_PRELOAD splits at spaces. The directory is beside the server's, so this path has none.
+  // LD_PRELOAD can't contain spaces. This path, which is relative to the server's directory, has none.
   const library = join('..', basename(directory.path), 'libfaketime.so');
   symlinkSync(libfaketime, join(directory.path, library));
 
   const offsetFile = join(directory.path, 'offset');
   let offsetMs = 0;
   async function jumpClock(ms: number): Promise<void> {
-    if (!Number.isFinite(ms)) throw new RangeError(`A clock jumps by milliseconds, not by ${ms}.`);
+    if (!Number.isFinite(ms))
+      throw new RangeError(
+        `jumpClock needs a finite number of milliseconds, but it was given ${ms}.`,
+      );
     offsetMs += ms;
-    // Redis reads the file whenever it looks at the clock, and must never find half of it.
+    // Redis reads the file whenever it reads the clock, so the file has to be replaced atomically.
     writeFileSync(`${offsetFile}.new`, `${offsetMs < 0 ? '' : '+'}${offsetMs / 1000}\n`);
     renameSync(`${offsetFile}.new`, offsetFile);
   }
@@ -150,7 +156,8 @@ export async function startRedisWithClock(name = 'Redis with a clock'): Promise<
     throw error;
   });
 
-  // libfaketime unlinks these only at an orderly exit. Redis has them open, and needs no names.
+  // libfaketime removes its shared memory files only on a normal exit. Redis already has them open, so
+  // they can be removed now.
   async function unlinkSharedMemory(): Promise<void> {
     const [, pid] = /process_id:(\d+)/.exec(await redis.send('INFO', 'server'))!;
     for (const file of [`faketime_shm_${pid}`, `sem.faketime_sem_${pid}`]) {

@@ -7,7 +7,7 @@ import { freePort, startServer } from './server';
 export interface ZooKeeperNode {
   /** Its path, with the number that ZooKeeper added if it's sequential. */
   path: string;
-  /** The number of the change that created it. ZooKeeper numbers all its changes. */
+  /** The id of the transaction that created the node. Transaction ids increase monotonically. */
   czxid: bigint;
   /** How often its data has been set since then. */
   version: number;
@@ -15,7 +15,7 @@ export interface ZooKeeperNode {
 
 /** A ZooKeeper server, and a session with it. */
 export interface ZooKeeper {
-  /** Creates a node and, if need be, its folder, whose counter completes the name. */
+  /** Creates an ephemeral sequential node, and its parent if necessary, and returns the new node. */
   createSequential(path: string): Promise<ZooKeeperNode>;
   /** Removes a node. */
   remove(path: string): Promise<void>;
@@ -24,11 +24,11 @@ export interface ZooKeeper {
 }
 
 const DAY_MS = 86_400_000;
-const CONNECTS_WITHIN_MS = 60_000;
+const CONNECT_TIMEOUT_MS = 60_000;
 
 /**
- * Our client has neither SASL nor TLS. So the server takes a single connection, ours, and its
- * session is long enough that a busy cell doesn't lose it.
+ * The client supports neither SASL nor TLS, so the server keeps other users out by accepting only one
+ * connection. The session timeout is long enough that a busy cell doesn't lose that connection.
  */
 const START = `
 printf '%s\\n' tickTime=500 "dataDir=$PWD" clientPortAddress=127.0.0.1 "clientPort=$PORT" \\
@@ -54,34 +54,38 @@ export async function startZooKeeper(): Promise<ZooKeeper> {
     await server.end();
   }
   try {
-    await once(client, 'connected', { signal: AbortSignal.timeout(CONNECTS_WITHIN_MS) });
+    await once(client, 'connected', { signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) });
   } catch {
     await end();
-    throw new Error("ZooKeeper didn't take our connection. Run this cell again.");
+    throw new Error("ZooKeeper started, but didn't accept the connection. Run this cell again.");
   }
-  // Without our connection, it would be open to somebody else's.
+  // The server ends when this connection does, because it would then accept another user's connection.
   const disconnected = once(client, 'disconnected').then(end);
 
-  const ask = (method: string, ...values: unknown[]): Promise<any> =>
+  const request = (method: string, ...values: unknown[]): Promise<any> =>
     new Promise((resolve, reject) => {
       const lost = async (): Promise<void> =>
-        reject(await server.explain(new Error('The connection to ZooKeeper is lost.')));
-      client[method](...values, (error: { code: number } | null, answer: unknown) => {
-        if (!error) resolve(answer);
+        reject(
+          await server.explain(
+            new Error('The connection to ZooKeeper was lost. Run the cell that starts it again.'),
+          ),
+        );
+      client[method](...values, (error: { code: number } | null, reply: unknown) => {
+        if (!error) resolve(reply);
         else if (error.code === Exception.CONNECTION_LOSS) void lost();
         else reject(error);
       });
-      // The client itself would wait until the server is back.
+      // Without this, the client would wait indefinitely for the server to return.
       void disconnected.then(lost);
     });
   return {
     async createSequential(path) {
-      await ask('mkdirp', dirname(path));
-      const created = await ask('create', path, CreateMode.EPHEMERAL_SEQUENTIAL);
-      const { czxid, version } = await ask('exists', created);
+      await request('mkdirp', dirname(path));
+      const created = await request('create', path, CreateMode.EPHEMERAL_SEQUENTIAL);
+      const { czxid, version } = await request('exists', created);
       return { path: created, czxid: czxid.readBigInt64BE(), version };
     },
-    remove: (path) => ask('remove', path),
+    remove: (path) => request('remove', path),
     end,
   };
 }
