@@ -11,8 +11,8 @@ import type { FromMain, Outcome, Output, ToMain } from './messages';
 import { Cells } from './run';
 import { makeTimersStoppable, type TimerOwner } from './stop';
 
-// The program that Jupyter starts: `node main.js CONNECTION_FILE`. This thread runs cells and does
-// nothing else. `kernel.ts` talks to Jupyter in a thread of its current, so it answers at any time.
+// Jupyter starts this program as `node main.js CONNECTION_FILE`. The main thread only runs cells.
+// `kernel.ts` communicates with Jupyter in a worker thread, so it can reply while a cell is running.
 
 interface RunningCell extends TimerOwner {
   title: string;

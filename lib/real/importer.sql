@@ -2,13 +2,13 @@
 -- on a store. It can't see what a pod does later, so the catalogue decides what may still be written.
 
 -- The lock has a row for each store. A free lock keeps its row, because the row remembers the last
--- token. Its lease ends at `expires_at`, by this database's clock and no pod's.
+-- token. Its lease expires at `expires_at`, according to the database's clock and not a pod's.
 CREATE TABLE import_lock (
   store_id integer PRIMARY KEY,
   token bigint NOT NULL DEFAULT 0,
   holder text,
   expires_at timestamptz NOT NULL DEFAULT '-infinity',
-  asked_at timestamptz -- by the holder's own clock: good to read, never to decide by
+  asked_at timestamptz -- This comes from the holder's clock, so no decision may depend on it.
 );
 
 -- The catalogue. Customers see `prices`. An import sends its file in batches, which wait in
@@ -22,14 +22,14 @@ CREATE TABLE store_catalogue (
   incoming jsonb NOT NULL DEFAULT '{}'
 );
 
--- A pod asks for a store's lock, and gets a token, or nothing while another pod has it. Each grant
--- has a larger token than the one before.
+-- Acquires a store's lock and returns a token, or returns NULL while another pod holds the lock.
+-- A later grant always has a higher token.
 CREATE FUNCTION acquire_import(p_store integer, p_holder text, p_ttl interval, p_asked_at timestamptz)
 RETURNS bigint LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 DECLARE
   lock import_lock;
 BEGIN
-  -- Wait for the row first. A time or a token from before the wait would be too old after it.
+  -- Lock the row first, because a time or a token that was read before the wait could be out of date.
   SELECT * INTO lock FROM import_lock WHERE store_id = p_store FOR UPDATE;
   IF NOT FOUND THEN
     RAISE 'there is no store %', p_store;
@@ -45,7 +45,7 @@ BEGIN
   RETURN lock.token;
 END $$;
 
--- A pod gives the lock back. The token says whose it is: after a pause it may be somebody else's.
+-- Releases the lock only if the token matches, because after a pause another pod may hold the lock.
 CREATE FUNCTION release_import(p_store integer, p_token bigint)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 BEGIN
@@ -102,7 +102,7 @@ BEGIN
   RETURN 'accepted';
 END $$;
 
--- Who changed the prices that customers see? A trigger writes it down, whoever it was.
+-- A trigger records every change to the prices that customers see, and who made it.
 CREATE TABLE catalogue_history (
   entry bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
   store_id integer NOT NULL,
