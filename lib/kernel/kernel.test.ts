@@ -3,8 +3,6 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
-import { childrenOf, processes } from '../real/test/processes';
 import { ownTmpdir } from '../real/test/temporary';
 import { CELLS } from './test/cells';
 import { ENDLESS_CELLS } from './test/endless-cells';
@@ -105,18 +103,16 @@ test('a write uses the encoding that it is given', async () => {
   assert.equal((await kernel.run("void process.stdout.write('c3a9', 'hex')")).output, 'é');
 });
 
-test("an output that can't be sent as JSON fails its cell, and the kernel survives", async (t) => {
-  const own = await startKernel();
-  t.after(own.close);
-  const display = "(await import('tslab')).display.raw";
-  const { status, output } = await own.run(`${display}('application/json', { token: 1n } as any)`);
-  assert.equal(status, 'error');
-  assert.match(output, /BigInt/);
-  assert.equal((await own.run('1')).output, '1');
-});
-
 describe('the stop button ends a cell and keeps all names', () => {
-  for (const [name, code] of Object.entries(ENDLESS_CELLS)) {
+  const common = [
+    'a loop',
+    'a loop after an await',
+    'a promise that never comes',
+    'a loop in a timer',
+  ];
+  for (const name of process.env.LEASE_LAB_TEST_ALL ? Object.keys(ENDLESS_CELLS) : common) {
+    const code = ENDLESS_CELLS[name];
+    assert.ok(code, `There is no endless cell named "${name}".`);
     test(name, async () => {
       await kernel.run('const kept = 1;');
       await kernel.runAndStop(`const own = 2; ${code}`);
@@ -131,18 +127,7 @@ test('a package that was loading when its cell was stopped is loaded anew', asyn
   assert.equal((await kernel.run(`(await import(${file})).isLoaded`)).output, 'true');
 });
 
-test("when TypeScript's server has ended, a sentence says so once, and cells run", async (t) => {
-  const own = await startKernel();
-  t.after(own.close);
-  const [{ pid: server }] = childrenOf(own.pid);
-  process.kill(server, 'SIGKILL');
-  while (isRunning(server)) await setImmediate();
-  const wrong = "const n: number = 'text'; n";
-  assert.match((await own.run(wrong)).output, /^Types aren't checked, .*\n'text'$/);
-  assert.equal((await own.run(wrong)).output, "'text'");
-});
-
-test('a kernel that ran out of memory says so when it is there again', async (t) => {
+test('a kernel that ran out of memory says so after its restart', async (t) => {
   const own = await startKernel({ env: { NODE_OPTIONS: '--max-old-space-size=100' } });
   t.after(own.close);
   await own.crash("const all: string[][] = []; for (;;) all.push(new Array(1_000).fill('x'));");
@@ -161,28 +146,8 @@ test('the kernel exits with a message if it does not support the signature schem
   assert.equal(status, 1);
 });
 
-for (const killed of ['the kernel', 'Jupyter']) {
-  test(`no process is left when ${killed} is killed`, async (t) => {
-    const own = await startKernel();
-    t.after(() => own.jupyter.kill());
-    await own.run('1');
-    const pids = [own.pid, ...childrenOf(own.pid).map(({ pid }) => pid)];
-    assert.equal(pids.length, 2);
-    process.kill(killed === 'the kernel' ? own.pid : own.jupyter.pid!, 'SIGKILL');
-    while (pids.some(isRunning)) await setImmediate();
-  });
-}
-
-test("Jupyter's own tests of a kernel pass", () => {
-  const file = resolve(__dirname, '../../kernel/test/protocol.py');
-  const { status, stderr } = spawnSync('python', ['-m', 'unittest', file], { encoding: 'utf8' });
-  assert.equal(status, 0, stderr);
-});
-
 test("the kernel follows Jupyter's messaging specification", () => {
   const file = resolve(__dirname, '../../kernel/test/messaging.py');
   const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });
   assert.equal(status, 0, stderr);
 });
-
-const isRunning = (pid: number) => processes().some((each) => each.pid === pid);

@@ -44,14 +44,20 @@ async function run(faultTest: typeof lateWrite, importer: ImporterName): Promise
   await faultTest(test).finally(end);
 }
 
-for (const name of Object.keys(rightImporters) as ImporterName[]) {
+/** Each importer needs a database and several processes, so `npm test` tries only the first of a kind. */
+function namesToTest(importers: object): ImporterName[] {
+  const names = Object.keys(importers) as ImporterName[];
+  return process.env.LEASE_LAB_TEST_ALL ? names : names.slice(0, 1);
+}
+
+for (const name of namesToTest(rightImporters)) {
   test(`both fault tests pass: ${name}`, async () => {
     await run(lateWrite, name);
     await run(lateRelease, name);
   });
 }
 
-for (const name of Object.keys(brokenImporters) as ImporterName[]) {
+for (const name of namesToTest(brokenImporters)) {
   test(`a fault test fails: ${name}`, async () => {
     const faultTest = name === "a late pod releases the next pod's lock" ? lateRelease : lateWrite;
     await assert.rejects(run(faultTest, name), assert.AssertionError);

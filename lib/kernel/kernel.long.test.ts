@@ -1,0 +1,49 @@
+// These tests are slow because each of them starts a kernel of its own.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { resolve } from 'node:path';
+import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import { childrenOf, processes } from '../real/test/processes';
+import { startKernel } from './test/kernel';
+
+test("when TypeScript's server has exited, the kernel warns once and still runs cells", async (t) => {
+  const own = await startKernel();
+  t.after(own.close);
+  const [{ pid: server }] = childrenOf(own.pid);
+  process.kill(server, 'SIGKILL');
+  while (isRunning(server)) await setImmediate();
+  const wrong = "const n: number = 'text'; n";
+  assert.match((await own.run(wrong)).output, /^Types aren't checked, .*\n'text'$/);
+  assert.equal((await own.run(wrong)).output, "'text'");
+});
+
+test("an output that can't be sent as JSON fails its cell, and the kernel survives", async (t) => {
+  const own = await startKernel();
+  t.after(own.close);
+  const display = "(await import('tslab')).display.raw";
+  const { status, output } = await own.run(`${display}('application/json', { token: 1n } as any)`);
+  assert.equal(status, 'error');
+  assert.match(output, /BigInt/);
+  assert.equal((await own.run('1')).output, '1');
+});
+
+for (const killed of ['the kernel', 'Jupyter']) {
+  test(`no process is left when ${killed} is killed`, async (t) => {
+    const own = await startKernel();
+    t.after(() => own.jupyter.kill());
+    await own.run('1');
+    const pids = [own.pid, ...childrenOf(own.pid).map(({ pid }) => pid)];
+    assert.equal(pids.length, 2);
+    process.kill(killed === 'the kernel' ? own.pid : own.jupyter.pid!, 'SIGKILL');
+    while (pids.some(isRunning)) await setImmediate();
+  });
+}
+
+test("Jupyter's own tests of a kernel pass", () => {
+  const file = resolve(__dirname, '../../kernel/test/protocol.py');
+  const { status, stderr } = spawnSync('python', ['-m', 'unittest', file], { encoding: 'utf8' });
+  assert.equal(status, 0, stderr);
+});
+
+const isRunning = (pid: number) => processes().some((each) => each.pid === pid);
