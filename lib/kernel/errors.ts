@@ -1,3 +1,4 @@
+import { SourceMap } from 'node:module';
 import { inspect } from 'node:util';
 import type { OutdatedName } from './history';
 import { wordsOf } from './names';
@@ -11,7 +12,7 @@ export interface CellError {
   traceback: string[];
 }
 
-/** What a stopped cell throws. */
+/** The error that a stopped cell throws. */
 export const STOPPED: CellError = {
   ename: 'Stopped',
   evalue: 'The cell was stopped.',
@@ -20,16 +21,21 @@ export const STOPPED: CellError = {
   ],
 };
 
-/** An error as Node prints it, with its own fields and its cause. */
+/** Returns the message for a thrown value. Its traceback is what Node prints, including fields and cause. */
 export function describeError(error: unknown): CellError {
   if (error === STOPPED) return STOPPED;
   try {
     const text = inspect(error);
     const { name, message } = error instanceof Error ? error : { name: 'Thrown', message: text };
-    return { ename: name, evalue: message, traceback: text.split('\n') };
+    return { ename: asString(name), evalue: asString(message), traceback: text.split('\n') };
   } catch {
     return describeError('a value that throws when it is shown');
   }
+}
+
+/** Code can assign any value to an error's name or message, but the protocol requires strings. */
+function asString(value: unknown): string {
+  return typeof value === 'string' ? value : inspect(value);
 }
 
 /** TypeScript's codes for a name that nothing declares. */
@@ -37,7 +43,7 @@ const UNKNOWN_NAME = [2304, 2503, 2552, 18004];
 const RUN_ABOVE =
   'If another cell defines this name, the cells above have to run first. To run them, choose Run > Run All Above Selected Cell.';
 
-/** Type errors, each with the line that it's about. */
+/** Returns the message for a cell's first five type errors, each with the line that it refers to. */
 export function describeDiagnostics(diagnostics: Diagnostic[], source: string): CellError {
   const traceback = diagnostics
     .slice(0, 5)
@@ -92,7 +98,43 @@ export function describeOutdated({ name, reason, source, input }: OutdatedName):
   return { ename: 'OutdatedName', evalue: problem, traceback };
 }
 
-/** A line of a cell, with a caret below one of its columns. */
+/** Returns a line of a cell, followed by a line with a caret below the column. */
 function pointAt(source: string, line: number, column: number): string[] {
   return [`  ${source.split('\n')[line - 1]}`, `  ${' '.repeat(column - 1)}^`];
+}
+
+const mapsOf = new Map<string, SourceMap[]>();
+
+/**
+ * Registers source maps, so that stack traces give the line numbers that the learner sees.
+ *
+ * @param name the file name that the compiled code runs with
+ * @param maps one for each step of its compilation, the last step first
+ */
+export function addSourceMaps(name: string, maps: object[]): void {
+  const parsed = maps.map((map) => new SourceMap(map as never));
+  mapsOf.set(name, parsed);
+}
+
+/** Makes stack traces show only the frames in the learner's code, unless there are no such frames. */
+export function showLinesOfCells(): void {
+  Error.prepareStackTrace = (error, sites) => {
+    const learnerFrames = sites.flatMap((site) => {
+      const file = site.getFileName() ?? '';
+      const maps = mapsOf.get(file);
+      if (!maps) return [];
+      let [line, column] = [site.getLineNumber()! - 1, site.getColumnNumber()! - 1];
+      for (const map of maps) {
+        const entry = map.findEntry(line, column);
+        if ('originalLine' in entry) [line, column] = [entry.originalLine, entry.originalColumn];
+      }
+      const name = site.getFunctionName() ?? '$cell';
+      const place = `${file}:${line + 1}`;
+      return [name === '$cell' ? place : `${name} (${place})`];
+    });
+    return [
+      Error.prototype.toString.call(error),
+      ...(learnerFrames.length ? learnerFrames : sites),
+    ].join('\n    at ');
+  };
 }

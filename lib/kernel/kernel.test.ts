@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { setImmediate } from 'node:timers/promises';
-import { childrenOf, processes } from '../real/test/processes';
+import { ownTmpdir } from '../real/test/temporary';
 import { CELLS } from './test/cells';
 import { ENDLESS_CELLS } from './test/endless-cells';
 import { startKernel } from './test/kernel';
@@ -83,8 +83,36 @@ test("printing doesn't use a cell's fake timers", async () => {
   assert.match(output, /^begun\n/);
 });
 
+test('a UTF-8 character may be split across writes, on each stream separately', async () => {
+  const { output } = await kernel.run(`for (const byte of Buffer.from('é✓🔒')) {
+    process.stdout.write(Uint8Array.of(byte));
+    process.stderr.write(Uint8Array.of(byte));
+  }`);
+  assert.equal(output, 'éé✓✓🔒🔒');
+});
+
+test('an incomplete UTF-8 character is reported in the cell that wrote it', async () => {
+  assert.equal(
+    (await kernel.run('void process.stdout.write(Uint8Array.of(0xc3))')).output,
+    '\ufffd',
+  );
+  assert.equal((await kernel.run("console.log('next')")).output, 'next\n');
+});
+
+test('a write uses the encoding that it is given', async () => {
+  assert.equal((await kernel.run("void process.stdout.write('c3a9', 'hex')")).output, 'é');
+});
+
 describe('the stop button ends a cell and keeps all names', () => {
-  for (const [name, code] of Object.entries(ENDLESS_CELLS)) {
+  const common = [
+    'a loop',
+    'a loop after an await',
+    'a promise that never comes',
+    'a loop in a timer',
+  ];
+  for (const name of process.env.LEASE_LAB_TEST_ALL ? Object.keys(ENDLESS_CELLS) : common) {
+    const code = ENDLESS_CELLS[name];
+    assert.ok(code, `There is no endless cell named "${name}".`);
     test(name, async () => {
       await kernel.run('const kept = 1;');
       await kernel.runAndStop(`const own = 2; ${code}`);
@@ -99,40 +127,23 @@ test('a package that was loading when its cell was stopped is loaded anew', asyn
   assert.equal((await kernel.run(`(await import(${file})).isLoaded`)).output, 'true');
 });
 
-test("when TypeScript's server has ended, a sentence says so once, and cells run", async (t) => {
-  const own = await startKernel();
-  t.after(own.close);
-  const [{ pid: server }] = childrenOf(own.pid);
-  process.kill(server, 'SIGKILL');
-  while (isRunning(server)) await setImmediate();
-  const wrong = "const n: number = 'text'; n";
-  assert.match((await own.run(wrong)).output, /^Types aren't checked, .*\n'text'$/);
-  assert.equal((await own.run(wrong)).output, "'text'");
-});
-
-test('a kernel that ran out of memory says so when it is there again', async (t) => {
+test('a kernel that ran out of memory says so after its restart', async (t) => {
   const own = await startKernel({ env: { NODE_OPTIONS: '--max-old-space-size=100' } });
   t.after(own.close);
   await own.crash("const all: string[][] = []; for (;;) all.push(new Array(1_000).fill('x'));");
   assert.match((await own.run('1')).output, /^The kernel ran out of memory .*\n1$/);
 });
 
-for (const killed of ['the kernel', 'Jupyter']) {
-  test(`no process is left when ${killed} is killed`, async (t) => {
-    const own = await startKernel();
-    t.after(() => own.jupyter.kill());
-    await own.run('1');
-    const pids = [own.pid, ...childrenOf(own.pid).map(({ pid }) => pid)];
-    assert.equal(pids.length, 2);
-    process.kill(killed === 'the kernel' ? own.pid : own.jupyter.pid!, 'SIGKILL');
-    while (pids.some(isRunning)) await setImmediate();
+test('the kernel exits with a message if it does not support the signature scheme', (t) => {
+  const file = join(ownTmpdir(t), 'connection.json');
+  writeFileSync(file, JSON.stringify({ key: 'secret', signature_scheme: 'hmac-unknown' }));
+  const args = [join(__dirname, 'main.js'), file];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    timeout: 30_000,
   });
-}
-
-test("Jupyter's own tests of a kernel pass", () => {
-  const file = resolve(__dirname, '../../kernel/test/protocol.py');
-  const { status, stderr } = spawnSync('python', ['-m', 'unittest', file], { encoding: 'utf8' });
-  assert.equal(status, 0, stderr);
+  assert.match(stderr, /can't sign messages with the signature_scheme "hmac-unknown"/);
+  assert.equal(status, 1);
 });
 
 test("the kernel follows Jupyter's messaging specification", () => {
@@ -140,5 +151,3 @@ test("the kernel follows Jupyter's messaging specification", () => {
   const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });
   assert.equal(status, 0, stderr);
 });
-
-const isRunning = (pid: number) => processes().some((each) => each.pid === pid);

@@ -1,30 +1,39 @@
 import { existsSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';
+import { StringDecoder } from 'node:string_decoder';
 import { clearInterval } from 'node:timers';
 import { Worker } from 'node:worker_threads';
 import type { CompiledCell } from './compile';
-import { bundleOf, tslab } from './display';
-import { describeError, STOPPED, type CellError } from './errors';
+import { bundleOf, ProgressLine, tslab } from './display';
+import { describeError, showLinesOfCells, STOPPED, type CellError } from './errors';
 import type { FromMain, Outcome, Output, ToMain } from './messages';
-import { ProgressLine } from './progress';
 import { Cells } from './run';
-import { showLinesOfCells } from './stacks';
-import { makeTimersStoppable, type TimerOwner } from './timers';
+import { makeTimersStoppable, type TimerOwner } from './stop';
 
-// The program that Jupyter starts: `node main.js CONNECTION_FILE`. This thread runs cells and does
-// nothing else. `kernel.ts` talks to Jupyter in a thread of its own, so it answers at any time.
+// Jupyter starts this program as `node main.js CONNECTION_FILE`. The main thread only runs cells.
+// `kernel.ts` communicates with Jupyter in a worker thread, so it can reply while a cell is running.
 
 interface RunningCell extends TimerOwner {
   title: string;
-  isOver: boolean;
+  hasEnded: boolean;
 }
 
-// The real streams are never opened: Node would make them non-blocking, also for Jupyter.
-for (const name of ['stdout', 'stderr'] as const) {
+const STREAMS = ['stdout', 'stderr'] as const;
+/** A decoder keeps the first bytes of a UTF-8 character until a later write completes it. */
+const decoders = { stdout: new StringDecoder(), stderr: new StringDecoder() };
+
+function print(name: (typeof STREAMS)[number], text: string): void {
+  // JupyterLab would draw a box even for an empty text.
+  if (text) publish({ type: 'stream', content: { name, text } });
+}
+
+// The real streams are never opened, because Node would make them non-blocking for Jupyter as well.
+for (const name of STREAMS) {
   const write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
-    const text = Buffer.from(chunk as string).toString();
-    if (text) publish({ type: 'stream', content: { name, text } }); // an empty one would still draw a box
+    const encoding = typeof rest[0] === 'string' ? (rest[0] as BufferEncoding) : undefined;
+    const bytes = typeof chunk === 'string' ? Buffer.from(chunk, encoding) : Buffer.from(chunk);
+    print(name, decoders[name].write(bytes));
     const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done);
     return true;
@@ -40,8 +49,8 @@ const cells = new Cells(process.cwd(), {
   tslab: tslab((type, content) => publish({ type, content })),
 });
 
-/** The cell that runs, or ran last. */
-let cell: RunningCell = { title: '', isOver: true, isStopped: false, intervals: [] };
+/** The cell that is running, or that ran last. */
+let cell: RunningCell = { title: '', hasEnded: true, isStopped: false, intervals: [] };
 
 /** Libraries find the running cell's `AbortSignal` under this key of `globalThis`. */
 const STOP_SIGNAL = Symbol.for('Jupyter.stopSignal');
@@ -50,7 +59,7 @@ let stopController: AbortController | undefined;
 // Libraries report their progress through this function, because Jupyter shows stderr as an error.
 const progress = new ProgressLine(publish);
 Reflect.set(globalThis, Symbol.for('Jupyter.progress'), (text: string) => {
-  if (!cell.isOver) progress.show(text);
+  if (!cell.hasEnded) progress.show(text);
 });
 
 kernel.on('error', ({ stack }) => writeSync(2, `${stack}\n`)).on('exit', process.exit);
@@ -63,28 +72,29 @@ kernel.on('message', (message: ToMain) => {
   else stopCell();
 });
 
-// The inspector emits this, which gets through even while a loop keeps messages waiting.
+// `stop.ts` emits this event through the inspector, which works even while a loop blocks messages.
 process.on('stopCell' as never, () => {
   cell.isStopped = true;
 });
 
 async function runCell(title: string, compiled: CompiledCell): Promise<void> {
-  const own: RunningCell = { title, isOver: false, isStopped: false, intervals: [] };
-  cell = own;
+  const current: RunningCell = { title, hasEnded: false, isStopped: false, intervals: [] };
+  cell = current;
   stopController = new AbortController();
   Reflect.set(globalThis, STOP_SIGNAL, stopController.signal);
-  await Promise.resolve(); // Node aborts when code is ended by force directly under a message
+  // Node aborts if code is terminated directly inside a message handler, so the cell runs in a microtask.
+  await Promise.resolve();
   try {
-    const { value } = await cells.run(compiled, own);
-    endCell(own, value === undefined ? {} : { data: await bundleOf(value) });
+    const { value } = await cells.run(compiled, current);
+    endCell(current, value === undefined ? {} : { data: await bundleOf(value) });
   } catch (error) {
-    endCell(own, { error: describeError(error) });
+    endCell(current, { error: describeError(error) });
   }
 }
 
 function stopCell(): void {
   post({ type: 'stopping' });
-  // Otherwise, a module whose loading was ended by force would stay half loaded.
+  // Otherwise, a module whose loading was terminated would stay half loaded.
   for (const [file, module] of Object.entries(require.cache)) {
     if (!module?.loaded) delete require.cache[file];
   }
@@ -98,23 +108,26 @@ function failCell(error: CellError): void {
   endCell(cell, { error });
 }
 
-/** Says at once that a cell is over: an end by force drops all promises that wait. */
+/** Reports the end of a cell synchronously, because terminating a cell discards pending microtasks. */
 function endCell(ended: RunningCell, outcome: Outcome): void {
-  if (ended.isOver) return;
+  if (ended.hasEnded) return;
+  for (const name of STREAMS) print(name, decoders[name].end());
   progress.remove();
   post({ type: 'ended', ...outcome, shared: Object.keys(cells.names), defined: cells.defined });
-  ended.isOver = true; // last, since an end by force may come in between
+  // This comes last, so that the report is repeated if this function is terminated halfway.
+  ended.hasEnded = true;
 }
 
-// What nobody catches fails the cell, not the kernel.
+// An uncaught error fails the running cell, and the kernel keeps running.
 process.on('uncaughtException', onUncaught).on('unhandledRejection', onUncaught);
 function onUncaught(error: unknown): void {
   if (error === STOPPED) return;
-  if (cell.isOver) console.error(describeError(error).traceback.join('\n'));
+  if (cell.hasEnded) console.error(describeError(error).traceback.join('\n'));
   else failCell(describeError(error));
 }
 
-// Node leaves this file when memory runs out. Jupyter starts a new kernel, which tells of it.
+// Node writes this file when it runs out of memory. Jupyter then starts a new kernel with the same
+// connection file, and that kernel tells the learner what happened.
 const crashReport = `${connectionFile}.fatal`;
 Object.assign(process.report!, { reportOnFatalError: true, filename: crashReport });
 if (existsSync(crashReport)) {

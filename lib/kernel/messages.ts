@@ -1,5 +1,5 @@
-// What the kernel exchanges with Jupyter, in the types that JupyterLab publishes, and what its two
-// threads send each other.
+// The messages between the kernel and Jupyter, and between the kernel's two threads. A learner's
+// set-up doesn't install @jupyterlab/services, so only its types may be imported.
 import type { KernelMessage as Jupyter } from '@jupyterlab/services';
 import type { CompiledCell } from './compile';
 import type { Bundle, Display } from './display';
@@ -31,8 +31,14 @@ export interface Request<Type extends RequestType = RequestType> {
   content: Exchanges[Type][0]['content'];
   /** JupyterLab sends the first two fields, and the course's extension adds the third. Other clients may omit them. */
   metadata: { cellId?: unknown; deletedCells?: unknown; codeOfCells?: unknown } | null;
-  /** By `performance.now()`. */
+  /** The value of `performance.now()` when the request arrived. */
   receivedAtMs: number;
+}
+
+/** A client's message about a comm, which is a channel for widgets and extensions. It has no reply. */
+export interface CommMessage {
+  header: Header & { msg_type: 'comm_open' | 'comm_msg' | 'comm_close' };
+  content: { comm_id: string };
 }
 
 export type Reply<Type extends RequestType> = Exchanges[Type][1]['content'];
@@ -44,9 +50,10 @@ export type Output =
   | { type: 'execute_result'; content: Jupyter.IExecuteResultMsg['content'] }
   | { type: 'stream'; content: Jupyter.IStreamMsg['content'] }
   | { type: 'error'; content: Jupyter.IErrorMsg['content'] }
+  | { type: 'comm_close'; content: Jupyter.ICommCloseMsg['content'] }
   | Display;
 
-/** Run a cell, or fail the one that runs. */
+/** A message to the main thread, which asks it to run a cell or to stop the running cell. */
 export type ToMain = { type: 'run'; title: string; compiled: CompiledCell } | { type: 'stop' };
 
 export type FromMain = { type: 'output'; output: Output } | { type: 'stopping' } | CellEnded;

@@ -1,4 +1,4 @@
-// What notebooks import that needs real servers.
+// The part of the library that starts and uses real servers.
 export * from './election';
 export * from './importer';
 export * from './jobs';
@@ -15,8 +15,7 @@ export { nodeRedlock, type NodeRedlockVersion } from './servers/node-redlock';
 export { startPostgres } from './servers/postgres';
 export { type Proxy, startProxy } from './servers/proxy';
 export { type RecordedReply, Recording } from './servers/recording';
-export { startRedis, startRedisNodes, startReplica } from './servers/redis';
-export type { Redis, Replica } from './servers/redis';
-export { type RedisWithClock, startRedisWithClock } from './servers/redis-clock';
+export { startRedis, startRedisNodes, startRedisWithClock, startReplica } from './servers/redis';
+export type { Redis, RedisWithClock, Replica } from './servers/redis';
 export type { Server } from './servers/server';
 export { startZooKeeper, type ZooKeeper, type ZooKeeperNode } from './servers/zookeeper';

@@ -1,26 +1,29 @@
-// All that the importer needs of Node. The pages put a host of their own in this file's place.
+// Everything that the importer needs from Node. The pages' bundler replaces this file by its path.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { LIBRARY_ROOT } from '../../root';
 import type { Database } from '../servers/database';
 import { openDatabase } from '../servers/postgres';
-import type { Pod, PodSettings } from './pod';
-import { startPodProcess } from './pod-process';
+import { startServer } from '../servers/server';
+import { type Pod, type PodMessage, createPodHandle, type PodSettings } from './pod';
 
-/** Where the importer runs. */
+/** The services that the importer needs from its environment, which is Node or a page. */
 export interface Host {
+  /** Returns the content of one of the course's files. */
   readFile(path: 'lib/real/importer.sql' | 'data/monday.csv' | 'data/tuesday.csv'): Uint8Array;
   /** Creates an empty database on the same server. */
   createDatabase(postgres: Database): Promise<Database>;
   /** Opens the same database as a role. If the role is new, it has no rights yet. */
   logIn(db: Database, role: string, application?: string): Promise<Database>;
-  /** Starts a pod. With `freezeAt`, waits until it's frozen there, or its import is over. */
+  /** Starts a pod. With `freezeAt`, this waits until the pod is frozen or its import has finished. */
   startPod(pods: Database, settings: PodSettings): Promise<Pod>;
 }
 
 let created = 0;
 
+/** The host for Node, where databases are on a PostgreSQL server and pods are processes. */
 export const host: Host = {
   readFile: (path) => readFileSync(join(LIBRARY_ROOT, path)),
 
@@ -39,10 +42,49 @@ export const host: Host = {
     if (application) url.searchParams.set('application_name', application);
     await db.query(`DO $$ BEGIN
       CREATE ROLE ${role} LOGIN PASSWORD '${url.password}';
-    EXCEPTION WHEN duplicate_object OR unique_violation THEN -- the server has it already
+    EXCEPTION WHEN duplicate_object OR unique_violation THEN -- The role already exists.
     END $$`);
     return openDatabase(url.href, db.server);
   },
 
   startPod: startPodProcess,
 };
+
+let started = 0;
+
+/** Starts a pod as a process, which `SIGSTOP` freezes. */
+async function startPodProcess({ url }: Database, settings: PodSettings): Promise<Pod> {
+  const server = await startServer({
+    name: `pod ${++started}`,
+    command: [process.execPath, join(__dirname, 'pod-main.js')],
+    ready: settings.freezeAt ? lineOf('frozen', 'done') : lineOf('started'),
+    env: { DATABASE_URL: url, POD: JSON.stringify(settings) },
+  });
+  let isEnded = false;
+
+  return createPodHandle({
+    messages: () =>
+      server.lines.filter((line) => line.startsWith('{"type"')).map((line) => JSON.parse(line)),
+    async resume() {
+      const resumed = server.line(lineOf('resumed')).then(() => true);
+      // A pod reports that it is frozen just before it stops. A SIGCONT that arrives in between has no
+      // effect, so the signal is repeated until the pod reports that it has resumed.
+      do server.resume();
+      while (!(await Promise.race([resumed, setTimeout(100)])));
+    },
+    async finished() {
+      if ((await server.line(lineOf('done'))) || isEnded) return;
+      throw new Error(
+        `A pod's process exited before its import had finished. Its last output was:\n${server.lines.slice(-3).join('\n')}`,
+      );
+    },
+    end() {
+      isEnded = true;
+      return server.end();
+    },
+  });
+}
+
+function lineOf(...types: PodMessage['type'][]): RegExp {
+  return new RegExp(`^{"type":"(${types.join('|')})"`);
+}
