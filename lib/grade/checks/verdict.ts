@@ -1,4 +1,5 @@
 import { quiet, Shown, stack } from '../../show/shown';
+import { scoreQuestion } from '../score';
 import { htmlOf, plainText } from './message';
 import type { Question, Verdict } from './question';
 
@@ -22,10 +23,6 @@ export class Checked extends Shown {
   }
 }
 
-function markOf({ id, title, points }: Question, { result, message }: Verdict): Mark {
-  return { id, title, result, points: result === 'passed' ? points : 0, of: points, message };
-}
-
 export const HEADS: Record<Verdict['result'], string> = {
   passed: '✓ **Right.**',
   failed: '✗ **Not yet.**',
@@ -38,7 +35,7 @@ export function showVerdict(question: Question, verdict: Verdict): Checked {
   const parts = [prose(`${HEADS[result]} ${message}`)];
   if (shows) parts.push(shows);
   if (result !== 'passed') parts.push(folded(question.hints));
-  return new Checked(stack(...parts), markOf(question, verdict));
+  return new Checked(stack(...parts), scoreQuestion(question, { result, message }));
 }
 
 /** Each hint opens the way to the next. */

@@ -1,10 +1,10 @@
 import once from 'lodash/once';
 import { availableParallelism, totalmem } from 'node:os';
 import type { Found } from './find-submissions';
-import { type Grade, gradeSubmission, preparePostgres } from './notebook';
+import { type NotebookGrade, gradeSubmission, preparePostgres } from './notebook';
 
 /** A line of `--json`. */
-export type Row = { notebook: string; warning?: string } & (Grade | { error: string });
+export type Row = { notebook: string; warning?: string } & (NotebookGrade | { error: string });
 
 export interface Listeners<Result> {
   /** Called as soon as a result is there. */

@@ -1,5 +1,5 @@
 import sortBy from 'lodash/sortBy';
-import type { Grade } from './notebook';
+import type { NotebookGrade } from './notebook';
 import { isAttempted } from './report';
 
 interface Tally {
@@ -14,7 +14,7 @@ export class MostMissed {
   private readonly tallies = new Map<string, Tally>();
 
   /** Untouched exercises don't count: every clone has those that haven't been set yet. */
-  add(grade: Grade): void {
+  add(grade: NotebookGrade): void {
     if (!isAttempted(grade)) return;
     for (const { id, title, result } of grade.questions) {
       const tally = this.tallies.get(id) ?? {

@@ -1,7 +1,7 @@
-import sumBy from 'lodash/sumBy';
 import path from 'node:path';
 import { preparePrograms } from '../../real/servers/programs';
 import { type Question, REPLACE_STUB } from '../checks/question';
+import { type Grade, scoreQuestions } from '../score';
 import { type Cell, isBlank, questionsOf } from './cells';
 import { entryAt } from './entries';
 import { explain, type Explained } from './explain';
@@ -10,27 +10,19 @@ import { parseNotebook, sourceOf } from './read-notebook';
 import { withScratch } from './scratch';
 import { cellsOf, stage, type Submission } from './submission';
 
-/** What a saved notebook has earned. */
-export interface Grade {
-  points: number;
-  of: number;
-  questions: GradedQuestion[];
-}
-
-export interface GradedQuestion extends Explained {
-  id: string;
-  title: string;
-  points: number;
-  of: number;
-}
+/** The grade of a saved notebook, in which every score has an explanation. */
+export type NotebookGrade = Grade<Explained>;
 
 /** @throws why the notebook can't be graded */
-export function gradeNotebook(file: string): Promise<Grade> {
+export function gradeNotebook(file: string): Promise<NotebookGrade> {
   return gradeUnlessAborted(file);
 }
 
 /** Separate from `gradeNotebook`, to which `map` would pass an index as the signal. */
-export async function gradeUnlessAborted(file: string, signal?: AbortSignal): Promise<Grade> {
+export async function gradeUnlessAborted(
+  file: string,
+  signal?: AbortSignal,
+): Promise<NotebookGrade> {
   const entry = entryAt(path.resolve(file));
   if (entry.kind === 'unreadable') throw new Error(entry.reason);
   if (entry.kind === 'directory') throw new Error("it's a directory");
@@ -48,7 +40,7 @@ interface GradingOptions {
 export async function gradeSubmission(
   submission: Submission,
   { prepare = preparePostgres, signal }: GradingOptions,
-): Promise<Grade> {
+): Promise<NotebookGrade> {
   const { exercises, directory } = submission;
   const cells = await cellsOf(submission);
   const asked = exercises.flatMap(questionsOf);
@@ -56,16 +48,8 @@ export async function gradeSubmission(
   if (asked.every((question) => isBlank(cells, question))) return blankGrade(asked, cells);
   if (exercises.some(({ number }) => number === EXERCISE_ON_POSTGRES)) await prepare();
   const limitMs = Math.max(...exercises.map(({ timeLimitSeconds }) => timeLimitSeconds)) * 1_000;
-  return gradeOf(asked, await judgeCells(cells, asked, directory, limitMs, signal));
-}
-
-/** A question earns all of its points or none. */
-export function gradeOf(asked: Question[], verdicts: Record<string, Explained>): Grade {
-  const questions = asked.map(({ id, title, points: of }) => {
-    const { result, ...explanation } = verdicts[id];
-    return { id, title, result, points: result === 'passed' ? of : 0, of, ...explanation };
-  });
-  return { points: sumBy(questions, 'points'), of: sumBy(questions, 'of'), questions };
+  const verdicts = await judgeCells(cells, asked, directory, limitMs, signal);
+  return scoreQuestions(asked, ({ id }) => verdicts[id]);
 }
 
 export async function preparePostgres(): Promise<void> {
@@ -80,11 +64,10 @@ export function codeCells(text: string): string[] {
 
 const EXERCISE_ON_POSTGRES = '4';
 
-function blankGrade(asked: Question[], cells: Cell[]): Grade {
+function blankGrade(asked: Question[], cells: Cell[]): NotebookGrade {
   const blank: Explained = {
     result: 'not attempted',
     message: REPLACE_STUB,
   };
-  const verdicts = asked.map((question) => [question.id, explain(question, blank, cells, [])]);
-  return gradeOf(asked, Object.fromEntries(verdicts));
+  return scoreQuestions(asked, (question) => explain(question, blank, cells, []));
 }

@@ -2,12 +2,12 @@ import groupBy from 'lodash/groupBy';
 import { dataTable } from '../../show/data-table';
 import { bold, paragraph, Shown, stack } from '../../show/shown';
 import { prose } from '../checks/verdict';
-import type { Grade, GradedQuestion } from './notebook';
-
-const MARKS = { passed: '✓', failed: '✗', 'not attempted': '○' };
+import { RESULT_SYMBOLS, type Score } from '../score';
+import type { Explained } from './explain';
+import type { NotebookGrade } from './notebook';
 
 /** Shows a grade as a table, followed by an explanation for each answer that didn't pass. */
-export function report(title: string, grade: Grade): Shown {
+export function report(title: string, grade: NotebookGrade): Shown {
   if (!isAttempted(grade)) {
     return stack(
       paragraph(`${bold(`${title}:`)} not attempted yet`),
@@ -16,7 +16,7 @@ export function report(title: string, grade: Grade): Shown {
   }
   const rows = grade.questions.map(({ id, title, result, points, of, cell }) => ({
     question: `${id} ${title}`,
-    result: `${MARKS[result]} ${result}`,
+    result: `${RESULT_SYMBOLS[result]} ${result}`,
     points: `${points} of ${of}`,
     cell,
   }));
@@ -72,10 +72,10 @@ function duration(ms: number): string {
 }
 
 /** An answer that is missing or misplaced also shows that the learner has worked on the exercise. */
-export function isAttempted({ questions }: Grade): boolean {
+export function isAttempted({ questions }: NotebookGrade): boolean {
   return questions.some(({ result, cell, note }) => result !== 'not attempted' || !cell || note);
 }
 
-function remarkOn({ result, message, note = '' }: GradedQuestion): string {
+function remarkOn({ result, message, note = '' }: Score<Explained>): string {
   return result === 'passed' ? note : `${note} ${message}`.trim();
 }

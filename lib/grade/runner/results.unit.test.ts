@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import type { Verdict } from '../checks/question';
+import { scoreQuestions } from '../score';
 import { EXERCISES, questionsOf } from './cells';
 import { runInOrder } from './grade-class';
 import { MostMissed } from './most-missed';
-import { gradeOf } from './notebook';
 import { csvHeader, csvRow, jsonRow } from './output';
 import { report } from './report';
 import { chargedMs, SAMPLE_EVERY_MS, usageOf } from './usage';
@@ -15,17 +15,11 @@ const asked = questionsOf(EXERCISES[0])
   .slice(0, 3)
   .map((question, i) => ({ ...question, points: 2 ** i }));
 const graded = (...results: Verdict['result'][]) =>
-  gradeOf(
-    asked,
-    Object.fromEntries(
-      asked.map(({ id }, i) => [id, { result: results[i], message: 'Why.', cell: 4 }]),
-    ),
-  );
-
-test('only an answer that has passed earns points', () => {
-  const { points, of, questions } = graded('failed', 'passed', 'not attempted');
-  assert.deepEqual([points, of, questions.map((each) => each.points)], [2, 7, [0, 2, 0]]);
-});
+  scoreQuestions(asked, (question) => ({
+    result: results[asked.indexOf(question)],
+    message: 'Why.',
+    cell: 4,
+  }));
 
 test('a report says a shared cause once, and a name stays text', () => {
   const name = '<i>**a**.ipynb';

@@ -1,17 +1,11 @@
 // The reader's grade, at the top of a solution and at the end of its exercise.
+import { type Grade, RESULT_SYMBOLS } from '../../../grade/score';
 import type { Exercise } from '../course';
 import { element, find, loadCourse, root } from '../site';
 import { store } from '../work/browser-store';
-import { type Grade, gradeOf } from '../work/marks';
+import { gradeOf } from '../work/marks';
 import { showProgress } from './cell';
 import { checkAnswers } from './check-answers';
-
-const SIGNS: Record<Grade['questions'][0]['result'], string> = {
-  passed: '✓',
-  failed: '✗',
-  'not attempted': '○',
-  'not checked': '?',
-};
 
 export async function showGrade(section: HTMLElement): Promise<void> {
   const { exercises } = await loadCourse();
@@ -47,7 +41,7 @@ function drawGrade({ name, cells }: Exercise, grade: Grade): HTMLElement[] {
   const rows = grade.questions.map(({ id, title, result, points, of }) => {
     const anchor = cells.find(({ question }) => question === id)?.id ?? '';
     const link = element('a', { href: `${root}${name}.html#${anchor}` }, `${id} ${title}`);
-    const columns = [link, `${SIGNS[result]} ${result}`, `${points} of ${of}`];
+    const columns = [link, `${RESULT_SYMBOLS[result]} ${result}`, `${points} of ${of}`];
     return element('tr', {}, ...columns.map((column) => element('td', {}, column)));
   });
   const total = `Grade for the answers saved in this browser: ${grade.points} of ${grade.of} points`;

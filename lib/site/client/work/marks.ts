@@ -1,5 +1,5 @@
 // Verdicts that outlive a reload. Each counts only for the code that earned it.
-import sumBy from 'lodash/sumBy';
+import { type Grade, scoreQuestions } from '../../../grade/score';
 import type { Exercise } from '../course';
 import type { PlainVerdict } from '../worker/messages';
 import { Draft, draftKey } from './drafts';
@@ -13,19 +13,6 @@ interface Mark {
   verdict: PlainVerdict;
   fingerprint: string;
   checks: string;
-}
-
-export interface Grade {
-  points: number;
-  of: number;
-  questions: {
-    id: string;
-    title: string;
-    /** `not checked` is an answer that has changed since its last check, or never had one. */
-    result: PlainVerdict['result'] | 'not checked';
-    points: number;
-    of: number;
-  }[];
 }
 
 export function saveMark(
@@ -51,16 +38,13 @@ export function savedVerdict(
 export function gradeOf(store: Store, exercise: Exercise): Grade {
   const sources = sourcesOf(store, exercise);
   const originals = exercise.cells.map(({ source }) => source);
-  const questions = exercise.questions.map(({ id, title, points }): Grade['questions'][0] => {
+  return scoreQuestions(exercise.questions, ({ id }) => {
     const check = exercise.cells.findIndex(({ question }) => question === id);
     const fingerprint = fingerprintOf(check, sources);
     const isUntouched = fingerprint === fingerprintOf(check, originals);
-    const result =
-      savedVerdict(store, id, fingerprint)?.result ??
-      (isUntouched ? 'not attempted' : 'not checked');
-    return { id, title, result, points: result === 'passed' ? points : 0, of: points };
+    const saved = savedVerdict(store, id, fingerprint);
+    return { result: saved?.result ?? (isUntouched ? 'not attempted' : 'not checked') };
   });
-  return { points: sumBy(questions, 'points'), of: sumBy(questions, 'of'), questions };
 }
 
 /** The exercise's code, with the reader's changes. */
