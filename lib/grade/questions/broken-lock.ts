@@ -2,7 +2,7 @@ import mapValues from 'lodash/mapValues';
 import { modelTimeline } from '../../show/model-run';
 import type { StepLabel, World } from '../../explore/world';
 import { failed, passed, type Verdict } from '../checks/question';
-import { field, oneOf, readOrdering } from '../checks/spelling';
+import { field, oneOf, readOrdering } from '../checks/short-answers';
 
 /** 3.7: the learner names the broken sample, and an ordering after which two clients hold the lock. */
 export function judgeBrokenLock(answer: unknown): Verdict {

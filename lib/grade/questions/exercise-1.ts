@@ -1,7 +1,6 @@
 import type { Trace } from '../../sim/trace';
-import { anOrdering } from '../checks/an-ordering';
+import { anOrdering, predictsRun } from '../checks/short-answers';
 import { behavesLike } from '../checks/behaves-like';
-import { predictsRun } from '../checks/predicts';
 import type { Question } from '../checks/question';
 
 /** What 1.6 asks for. */

@@ -5,9 +5,8 @@ import type { FakeClock } from '../../sim/clock';
 import { ProtectedAccount } from '../../sim/storage';
 import { behavesLike } from '../checks/behaves-like';
 import { mention } from '../checks/message';
-import { predicts, refusedIn } from '../checks/predicts';
+import { predicts, readBoolean, refusedIn } from '../checks/short-answers';
 import type { Question } from '../checks/question';
-import { readBoolean } from '../checks/spelling';
 import { survivesRaces } from '../checks/survives-races';
 import { storageTests } from './storage-tests';
 

@@ -1,4 +1,4 @@
-import { picks } from '../checks/predicts';
+import { picks } from '../checks/short-answers';
 import type { Question } from '../checks/question';
 import { survivesRaces } from '../checks/survives-races';
 import { judgeBrokenLock } from './broken-lock';

@@ -1,6 +1,8 @@
-import { failed, type Question } from '../checks/question';
-import { type Cell, isPlainCheck } from './cells';
-import { explain, type Explained } from './explain';
+import truncate from 'lodash/truncate';
+import { wordsOf } from '../../kernel/names';
+import { failed, type Question, type Verdict } from '../checks/question';
+import { quote } from '../checks/message';
+import { type Cell, checks, declares, isPlainCheck, withoutComments } from './cells';
 import { enforce, LIMITS } from './limits';
 import type { CellOutcome, Judgement } from './protocol';
 import { supervise } from './supervise';
@@ -63,4 +65,133 @@ export async function judgeCells(
   return Object.fromEntries(
     asked.map((each) => [each.id, explain(each, judgements[each.id], cells, outcomes)]),
   );
+}
+
+export interface Explained extends Pick<Verdict, 'result' | 'message'> {
+  /** The cell that counted. The notebook's first cell is 1, and cells of all types count. */
+  cell?: number;
+  /** Why what counted may not be what the learner meant. */
+  note?: string;
+}
+
+/**
+ * Adds what a check can't know: which cell counted, and which error came first.
+ *
+ * @param outcomes by the cell's index; cells that weren't compiled have none
+ */
+export function explain(
+  { id, answer }: Question,
+  { result, message, inline }: Judgement,
+  cells: Cell[],
+  outcomes: CellOutcome[],
+): Explained {
+  const all = cells.map((cell, index): RunCell => ({
+    ...cell,
+    ...outcomes[index],
+    number: index + 1,
+  }));
+  const declaring = all.filter((cell) => cell.declared?.includes(answer) ?? declares(cell, answer));
+  const definitions = declaring.filter(({ type }) => type === 'code');
+  const last = definitions.at(-1);
+  const lastThatRan = definitions.findLast(({ defined }) => defined?.includes(answer));
+  let counted = inline?.counted ? all[inline.index] : (lastThatRan ?? last);
+  const notes: string[] = [];
+
+  // Without a definition, the answer may have been typed straight into its check.
+  const intended = last ?? all.findLast((cell) => checks(cell, id));
+  if (result === 'not attempted' && intended?.error && intended !== lastThatRan) {
+    result = 'failed';
+    message = firstCause(intended, all);
+    counted = intended;
+  } else if (result === 'not attempted' && !counted) {
+    message = `No code cell defines \`${answer}\`, which is the name that this answer must have.`;
+  } else if (result === 'failed') {
+    const origin = originOfMissingName(message, all);
+    if (origin)
+      message = `${firstCause(origin, all)} As a result, your answer failed its check. ${message}`;
+  }
+
+  if (last?.error && last !== counted && last !== lastThatRan) {
+    notes.push(
+      `The definition of \`${answer}\` in cell ${last.number} was not graded, because it has an error. ${firstCause(last, all)}`,
+    );
+  } else if (definitions.length > 1 && counted === last) {
+    const numbers = new Intl.ListFormat('en-GB').format(
+      definitions.map(({ number }) => `${number}`),
+    );
+    notes.push(
+      `Cells ${numbers} each define \`${answer}\`, so only the last definition was graded.`,
+    );
+  }
+  if (result !== 'passed') {
+    if (inline && !inline.counted) {
+      notes.push(
+        `Cell ${inline.index + 1} passes a different value to \`check\`, but the grade is based on \`${answer}\`.`,
+      );
+    }
+    // `npm run update` puts a changed stub above the answer, as text. That one is no mistake.
+    const isQuotedStub = ({ source }: Cell): boolean => !!last && source.includes('notAttempted(');
+    const text = declaring.findLast((cell) => cell.type !== 'code' && !isQuotedStub(cell));
+    if (text) {
+      const type = text.type === 'markdown' ? 'Markdown' : 'raw';
+      notes.push(
+        `Cell ${text.number} defines \`${answer}\`, but it is a ${type} cell, so it doesn't run. Change it to a code cell.`,
+      );
+    }
+  }
+  if (result === 'not attempted' && counted) message += whereNotAttempted(counted);
+
+  return {
+    result,
+    message,
+    ...(counted && { cell: counted.number }),
+    ...(notes.length > 0 && { note: notes.join(' ') }),
+  };
+}
+
+interface RunCell extends Cell, Partial<CellOutcome> {
+  number: number;
+}
+
+/** Follows "Cannot find name" up to the cell that should have defined the name. */
+function firstCause(cell: RunCell, all: RunCell[]): string {
+  const error = cell.error!;
+  const origin = originOfMissingName(error, all.slice(0, cell.number - 1));
+  if (origin) return firstCause(origin, all);
+
+  const start = truncate(withoutComments(cell.source).trim().split('\n')[0], {
+    length: 40,
+    omission: '…',
+  });
+  const cause = `Cell ${cell.number}, which begins with ${quote(start)}, ${cell.hasCrashed ? error : `failed with this error: ${quote(error)}`}`;
+  const name = missingName(error);
+  const later = name && all.slice(cell.number).find(({ declared }) => declared?.includes(name));
+  if (!later) return cause;
+  return `${cause} The grade runs the cells from top to bottom, so move cell ${later.number}, which defines \`${name}\`, above cell ${cell.number}.`;
+}
+
+function originOfMissingName(error: string, cells: RunCell[]): RunCell | undefined {
+  const name = missingName(error);
+  if (!name) return undefined;
+  const failures = cells.filter((cell) => cell.error);
+  return (
+    failures.findLast((cell) => cell.declared?.includes(name) ?? declares(cell, name)) ??
+    // An import with a syntax error, or one that misspells this very name.
+    failures.find(
+      ({ source, error: own }) =>
+        /\bimport\b/.test(source) && wordsOf(`${source} ${own}`).has(name),
+    )
+  );
+}
+
+function missingName(error: string): string | undefined {
+  return /(?<=Cannot find name '|shorthand property ')[\w$]+|\b[\w$]+(?= is not defined)/.exec(
+    error,
+  )?.[0];
+}
+
+function whereNotAttempted({ number, source }: RunCell): string {
+  const lines = withoutComments(source).split('\n');
+  const index = lines.findIndex((line) => line.includes('notAttempted('));
+  return index < 0 ? '' : ` The call is in cell ${number}, line ${index + 1}.`;
 }

@@ -3,7 +3,7 @@ import { dataTable } from '../../show/data-table';
 import { bold, paragraph, Shown, stack } from '../../show/shown';
 import { prose } from '../checks/verdict';
 import { RESULT_SYMBOLS, type Score } from '../score';
-import type { Explained } from './explain';
+import type { Explained } from './judge-cells';
 import type { NotebookGrade } from './notebook';
 
 /** Shows a grade as a table, followed by an explanation for each answer that didn't pass. */

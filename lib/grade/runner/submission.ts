@@ -1,6 +1,7 @@
 import sumBy from 'lodash/sumBy';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import has from 'lodash/has';
 import type { ManifestEntry } from '../../manifest';
 import { type Cell, exercisesIn } from './cells';
 import type { FileEntry } from './entries';
@@ -8,11 +9,11 @@ import { enforce, LIMITS, megabytes } from './limits';
 import {
   formatOf,
   type Notebook,
+  type NotebookCell,
   parseNotebook,
   refuseNewerFormat,
   sourceOf,
 } from './read-notebook';
-import { hasSolutionCells, isSolution } from './solutions';
 import { createWorkspace, withCourseImport } from './workspace';
 
 /** A notebook that's ready to be graded. Its cells wait on disk, so a class of any size fits in memory. */
@@ -117,4 +118,30 @@ function legacyAdvice(label: string): string {
   if (/\.zip\//i.test(label)) return `${cause}. Unpack it, and run: npm run legacy -- grade FILE`;
   const argument = /^[\w./-]+$/.test(label) ? label : `'${label.replaceAll("'", "'\\''")}'`;
   return `${cause}. Grade it with: npm run legacy -- grade ${argument}`;
+}
+
+// Tells the course's solutions from a student's work. Names can't: students call theirs "solution" too.
+
+/** Whether it's one of the course's solutions, rather than an exercise with cells pasted from one. */
+function isSolution(notebook: Notebook): boolean {
+  return hasSolutionCells(notebook) && /^# Solution \d+ · /.test(sourceOf(notebook.cells[0]));
+}
+
+function hasSolutionCells({ cells }: Notebook): boolean {
+  return cells.some(
+    (cell) => isModelAnswer(cell) || isExplanation(cell) || SOLUTION_TEXT.test(sourceOf(cell)),
+  );
+}
+
+/** What's left of formats 3 and 2 when an editor drops the metadata. */
+const SOLUTION_TEXT = /^(Each answer is folded below its question|> \*\*This is the solution\.)/m;
+
+function isModelAnswer(cell: NotebookCell): boolean {
+  return cell.cell_type === 'code' && has(cell, 'metadata.lease_lab.stub');
+}
+
+/** The cells that grade have the same tag, but give nothing away. */
+function isExplanation(cell: NotebookCell): boolean {
+  const isTagged = [cell.metadata?.tags].flat().includes('solution-only');
+  return isTagged && cell.cell_type === 'markdown' && !sourceOf(cell).startsWith('## Your grade');
 }
