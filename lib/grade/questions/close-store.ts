@@ -2,18 +2,57 @@ import isEqual from 'lodash/isEqual';
 import minBy from 'lodash/minBy';
 import type { Shop } from '../../real/importer/shop';
 import { dataTable } from '../../show/data-table';
-import { orderings } from '../../explore/orderings';
 import type { Statement } from '../checks/on-postgres';
 import { failed, passed, type Verdict } from '../checks/question';
 
-/** 4.2: closes store 17 in every ordering with older and newer imports, and shows the shortest that fails. */
+/** A request that writes to store 17. */
+interface Request {
+  sender: 'an import' | 'your statement';
+  /** The request's token minus the learner's token. */
+  tokenOffset: number;
+}
+
+const CLOSE: Request = { sender: 'your statement', tokenOffset: 0 };
+const OLDER_IMPORT: Request = { sender: 'an import', tokenOffset: -1 };
+const SAME_TOKEN_IMPORT: Request = { sender: 'an import', tokenOffset: 0 };
+const NEWER_IMPORT: Request = { sender: 'an import', tokenOffset: 1 };
+const NEWEST_IMPORT: Request = { sender: 'an import', tokenOffset: 2 };
+
+const SEQUENCES: Request[][] = [
+  // These are all six orderings of the learner's statement, an older import and a newer import.
+  [CLOSE, NEWER_IMPORT, OLDER_IMPORT],
+  [CLOSE, OLDER_IMPORT, NEWER_IMPORT],
+  [NEWER_IMPORT, CLOSE, OLDER_IMPORT],
+  [NEWER_IMPORT, OLDER_IMPORT, CLOSE],
+  [OLDER_IMPORT, CLOSE, NEWER_IMPORT],
+  [OLDER_IMPORT, NEWER_IMPORT, CLOSE],
+  // A lock holder may import a file and then close the store, so an equal token must be accepted.
+  [SAME_TOKEN_IMPORT, CLOSE],
+  // Retrying the statement must leave the store closed and its fence in place.
+  [CLOSE, CLOSE, OLDER_IMPORT],
+  // A stale statement must not lower the fence, because the last import would then be accepted.
+  [NEWEST_IMPORT, CLOSE, NEWER_IMPORT],
+];
+
+/** Every sequence runs with both tokens, so that a fixed number in place of `$1` can't pass. */
+const LEARNER_TOKENS = [2, 41];
+
+interface Failure {
+  message: string;
+  /** The requests up to the failure, each with the state of store 17 after it. */
+  rows: object[];
+}
+
+/**
+ * Judges question 4.2 by running the learner's statement, which closes store 17, among imports with
+ * lower and higher tokens. If several sequences fail, the verdict shows the shortest failure.
+ */
 export async function judgeCloseStore(close: Statement, shop: Shop): Promise<Verdict> {
   await shop.query('CREATE TABLE price_list (store integer PRIMARY KEY, fence bigint, file text)');
   const failures: Failure[] = [];
-  // Two tokens, so that no fixed number can stand in for `$1`.
-  for (const token of [2, 41]) {
-    for (const ordering of [...orderings({ o: 1, c: 1, n: 1 }), 'sc', 'cco', 'Ncn']) {
-      const failure = await play(close, shop, ordering, token);
+  for (const token of LEARNER_TOKENS) {
+    for (const sequence of SEQUENCES) {
+      const failure = await runSequence(close, shop, sequence, token);
       if (failure) failures.push(failure);
     }
   }
@@ -24,28 +63,15 @@ export async function judgeCloseStore(close: Statement, shop: Shop): Promise<Ver
   );
 }
 
-interface Failure {
-  message: string;
-  rows: object[];
-}
-
-/** How far each letter's token is from the learner's. */
-const OFFSETS: Record<string, number> = {
-  c: 0, // the learner's statement closes the store
-  o: -1, // an older import
-  s: 0, // an import under the same grant
-  n: 1, // a newer import
-  N: 2, // a newer one still
-};
-
 const IMPORT = `INSERT INTO price_list AS p (store, fence, file) VALUES (17, $1, $2)
   ON CONFLICT (store) DO UPDATE SET fence = $1, file = $2 WHERE p.fence <= $1`;
 
-async function play(
+/** Sends the requests to a fresh table, and returns the first wrong state, if there is one. */
+async function runSequence(
   close: Statement,
   { query }: Shop,
-  ordering: string,
-  ownToken: number,
+  sequence: Request[],
+  learnerToken: number,
 ): Promise<Failure | undefined> {
   await query(`DELETE FROM price_list;
     INSERT INTO price_list VALUES (17, 0, 'sunday.csv'), (18, 0, 'sunday.csv')`);
@@ -53,15 +79,15 @@ async function play(
   const before = await otherStores();
   const rows: object[] = [];
   let expected: { token: number; file: string | null } = { token: 0, file: 'sunday.csv' };
-  for (const letter of ordering) {
-    const token = ownToken + OFFSETS[letter];
-    const file = letter === 'c' ? null : `grant-${token}.csv`;
+  for (const { sender, tokenOffset } of sequence) {
+    const token = learnerToken + tokenOffset;
+    const file = sender === 'an import' ? `grant-${token}.csv` : null;
     await (file ? query(IMPORT, [token, file]) : close(token));
+    // Fencing means that the latest request with the highest token decides the store's file.
     if (token >= expected.token) expected = { token, file };
 
     const [store] = await query('SELECT fence, file FROM price_list WHERE store = 17');
-    const sends = file ? 'an import' : 'your statement';
-    rows.push({ request: sends, token, fence: store?.fence, file: store?.file });
+    rows.push({ request: sender, token, fence: store?.fence, file: store?.file });
     if (!isEqual(await otherStores(), before)) {
       return {
         message:
@@ -71,7 +97,7 @@ async function play(
     }
     const found = store?.file ?? null;
     if (found !== expected.file) {
-      const after = `In this run, your token is ${ownToken}. After ${file ? `an import with token ${token}` : sends}`;
+      const after = `In this run, your token is ${learnerToken}. After ${file ? `an import with token ${token}` : sender}`;
       return { message: `${after}, ${difference(found, expected)}.`, rows };
     }
   }

@@ -6,9 +6,13 @@ import { quote } from '../checks/message';
 import type { Statement } from '../checks/on-postgres';
 import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/question';
 
-/** 4.3: the learner's query has to find the entries that scripts made, and no others. */
+/**
+ * Judges question 4.3. The learner's query passes if it returns exactly those entries of
+ * `catalogue_history` that scripts made. A failure shows the history of the first store that the
+ * query got wrong.
+ */
 export async function judgeFindChanges(select: Statement, shop: Shop): Promise<Verdict> {
-  const history = await playNight(shop);
+  const history = await createHistory(shop);
   const wanted = history.filter(({ byScript }) => byScript).map(({ entry }) => entry);
   const found = (await select()).map((row) => entryOf(row, history));
 
@@ -31,6 +35,7 @@ export async function judgeFindChanges(select: Statement, shop: Shop): Promise<V
   return failed(message, dataTable(rows));
 }
 
+/** An entry of `catalogue_history`, and who really made it. */
 interface Change {
   store: number;
   entry: number;
@@ -39,15 +44,29 @@ interface Change {
   byScript: boolean;
 }
 
-/** What happened in each store, entry by entry. */
-const NIGHT = { 17: 'iis', 23: 'sis', 42: 'iji', 58: 'inni', 64: 'isi' };
+/** A kind of write to a store's row, described by how much it raises `fence` and `upload`. */
+interface Write {
+  fenceIncrease: number;
+  uploadIncrease: number;
+}
 
-/** By how much `fence` and `upload` grow. A pod has a grant for each import, and a script has none. */
-const EVENTS: Record<string, [fence: number, upload: number]> = {
-  i: [1, 1], // an import
-  j: [2, 1], // an import, after a grant that nobody used
-  s: [0, 0], // a script puts other prices there
-  n: [0, 1], // a script puts a new file there
+// An import acquires the lock, so it always has a new token. A script bypasses the lock, so it
+// leaves `fence` unchanged.
+const IMPORT: Write = { fenceIncrease: 1, uploadIncrease: 1 };
+const IMPORT_AFTER_UNUSED_TOKEN: Write = { fenceIncrease: 2, uploadIncrease: 1 };
+const SCRIPT_EDITS_PRICES: Write = { fenceIncrease: 0, uploadIncrease: 0 };
+const SCRIPT_UPLOADS_FILE: Write = { fenceIncrease: 0, uploadIncrease: 1 };
+
+/** The writes to each store, in order. */
+const WRITES_BY_STORE: Record<number, Write[]> = {
+  17: [IMPORT, IMPORT, SCRIPT_EDITS_PRICES],
+  // The first change is a script's, so there is no previous entry to compare it with.
+  23: [SCRIPT_EDITS_PRICES, IMPORT, SCRIPT_EDITS_PRICES],
+  // A gap between tokens is legitimate, so a query must not require that `fence` rises by exactly 1.
+  42: [IMPORT, IMPORT_AFTER_UNUSED_TOKEN, IMPORT],
+  // These scripts raise `upload`, so a query can't use that column to recognise imports.
+  58: [IMPORT, SCRIPT_UPLOADS_FILE, SCRIPT_UPLOADS_FILE, IMPORT],
+  64: [IMPORT, SCRIPT_EDITS_PRICES, IMPORT],
 };
 
 const UPDATE = `UPDATE store_catalogue
@@ -55,21 +74,29 @@ const UPDATE = `UPDATE store_catalogue
     prices = jsonb_build_object('tea', 400 + $4::integer)
   WHERE store_id = $1 RETURNING fence::integer, upload`;
 
-async function playNight({ query, pods }: Shop): Promise<Change[]> {
+/**
+ * Applies the writes and returns the history that they produce. The stores take turns, so that a
+ * query has to compare each entry with the previous entry of the same store.
+ */
+async function createHistory({ query, pods }: Shop): Promise<Change[]> {
   await query('GRANT UPDATE ON store_catalogue TO importer');
   const history: Change[] = [];
-  for (const round of [0, 1, 2, 3]) {
-    for (const [store, events] of Object.entries(NIGHT)) {
-      if (round >= events.length) continue;
-      const [grants, uploads] = EVENTS[events[round]];
+  const rounds = Math.max(...Object.values(WRITES_BY_STORE).map((writes) => writes.length));
+  for (let round = 0; round < rounds; round++) {
+    for (const [storeId, writes] of Object.entries(WRITES_BY_STORE)) {
+      if (round >= writes.length) continue;
+      const { fenceIncrease, uploadIncrease } = writes[round];
+      const store = Number(storeId);
       const entry = history.length + 1;
-      const [{ fence, upload }] = await pods.query(UPDATE, [Number(store), grants, uploads, entry]);
-      history.push({ store: Number(store), entry, fence, upload, byScript: grants === 0 });
+      const values = [store, fenceIncrease, uploadIncrease, entry];
+      const [{ fence, upload }] = await pods.query(UPDATE, values);
+      history.push({ store, entry, fence, upload, byScript: fenceIncrease === 0 });
     }
   }
   return history;
 }
 
+/** Returns the entry that a row of the learner's result names, and throws if it names none. */
 function entryOf(row: Row, history: Change[]): number {
   const column = Object.keys(row).find((name) => name.toLowerCase() === 'entry');
   if (!column)

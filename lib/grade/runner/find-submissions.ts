@@ -117,9 +117,14 @@ class Search {
       if (solutions.includes(entry)) this.leaveOut(position, SOLUTIONS);
       else await this.visit(entry, position);
     }
-    const isAccountedFor = !isClone && (at.inCourse || this.leftOut.length > leftOutBefore);
-    if (this.found.length === foundBefore && !isAccountedFor)
-      this.leaveOut(at, 'no exercise in it');
+    if (this.found.length > foundBefore) return;
+
+    // The directory has produced no row. It may be a student's whole submission, so the teacher
+    // has to be told. A clone is always listed, because most of its files are skipped silently.
+    // Any other directory is listed unless it is part of a course, where directories without
+    // exercises are normal, or the list already names something inside it.
+    const hasListedContents = this.leftOut.length > leftOutBefore;
+    if (isClone || (!at.inCourse && !hasListedContents)) this.leaveOut(at, 'no exercise in it');
   }
 
   private async visitZip(zip: FileEntry, at: Position): Promise<void> {
