@@ -9,25 +9,29 @@ import { FakeClock } from '../../sim/clock';
 import { literal, oneLine, quote, quoteValue } from './message';
 import { failed, passed, type Verdict } from './question';
 
-/** What's tried on a learner's class and on a right one. Each text is a line that a cell could run. */
-interface Trial {
-  /** Makes the object: `const it = new FencedAccount(100)`. It may give it the `clock`. */
+/** Describes the sequences of calls to try. Each string is a line of code that a cell could run. */
+interface CallSequences {
+  /**
+   * Creates the instance, as in `const it = new FencedAccount(100)`. It may use the variable
+   * `clock`.
+   */
   start: string;
   calls: string[];
-  /** How many calls a sequence has at most. */
-  upTo: number;
+  maxCalls: number;
 }
 
 /**
- * Plays every sequence of calls on the learner's class and on a right one, the shortest first, and shows the first
- * difference. Where the right one throws, the sequence makes no sense and is left out. Where it returns nothing, the
- * learner's may return anything.
+ * Creates a check that runs every sequence of calls on the learner's class and on a reference
+ * class, starting with the shortest sequences. Its verdict shows the first difference.
+ *
+ * A sequence is skipped if the reference class throws, which is how that class marks calls that
+ * make no sense. Where the reference class returns `undefined`, the learner's may return anything.
  */
-export function behavesLike(Right: unknown, trial: Trial) {
+export function behavesLike(Reference: unknown, callSequences: CallSequences) {
   return (Answer: unknown): Verdict => {
     let tried = 0;
-    for (const { lines, expected } of sequences(Right, trial)) {
-      const failure = compare(Answer, lines, expected);
+    for (const { lines, expected } of sequences(Reference, callSequences)) {
+      const failure = findDifference(Answer, lines, expected);
       if (failure) return failure;
       tried += 1;
     }
@@ -37,19 +41,26 @@ export function behavesLike(Right: unknown, trial: Trial) {
   };
 }
 
-/** The first line at which the learner's class goes wrong, if there is one. */
-function compare(Answer: unknown, lines: string[], expected: unknown[]): Verdict | undefined {
-  const matches = (answers: unknown[], i: number): boolean =>
-    isEqual(comparable(answers[i], expected[i]), expected[i]);
-  const both = play(Answer, lines, CLOCKS_MS);
+/**
+ * Returns a failure for the first line at which the learner's class goes wrong, if there is one.
+ */
+function findDifference(
+  Answer: unknown,
+  lines: string[],
+  expected: unknown[],
+): Verdict | undefined {
+  const matches = (results: unknown[], i: number): boolean =>
+    isEqual(comparable(results[i], expected[i]), expected[i]);
+  const byInstance = runSequence(Answer, lines, CLOCK_STARTS_MS);
   for (const i of lines.keys()) {
-    const wrong = both.findIndex((answers) => !matches(answers, i));
+    const wrong = byInstance.findIndex((results) => !matches(results, i));
     if (wrong < 0) continue;
-    const yours = both[wrong];
+    const yours = byInstance[wrong];
     const upToHere = lines.slice(0, i + 1);
-    // The calls before the last were a sequence of their own, which passed.
+    // The calls before the last have already passed as a shorter sequence. If one of them fails
+    // now, or if the failure disappears with a single instance, the instances must share state.
     const passedBefore = i > 0 && i < lines.length - 1;
-    const [alone] = play(Answer, lines, [CLOCKS_MS[wrong]]);
+    const [alone] = runSequence(Answer, lines, [CLOCK_STARTS_MS[wrong]]);
     const cause = passedBefore || matches(alone, i) ? `${SHARED_STATE} ` : '';
     return failed(
       cause + difference(upToHere, yours[i], expected[i]),
@@ -62,15 +73,18 @@ function compare(Answer: unknown, lines: string[], expected: unknown[]): Verdict
 const SHARED_STATE =
   'Two instances of your class affect each other, so look for state that they share, such as a static field or a variable outside the class.';
 
-/** The sequences that make sense, each with what a right class answers. */
-function* sequences(Right: unknown, { start, calls, upTo }: Trial) {
+/**
+ * Yields each sequence in which the reference class doesn't throw, with the results that it
+ * returned.
+ */
+function* sequences(Reference: unknown, { start, calls, maxCalls }: CallSequences) {
   let longest = [[start]];
-  for (let length = 1; length <= upTo; length += 1) {
+  for (let length = 1; length <= maxCalls; length += 1) {
     const longer = longest.flatMap((lines) => calls.map((call) => [...lines, call]));
     longest = [];
     for (const lines of longer) {
-      const [expected] = play(Right, lines, [CLOCKS_MS[0]]);
-      if (expected.some((answer) => answer instanceof Thrown)) continue;
+      const [expected] = runSequence(Reference, lines, [CLOCK_STARTS_MS[0]]);
+      if (expected.some((result) => result instanceof Thrown)) continue;
       longest.push(lines);
       yield { lines, expected };
     }
@@ -83,21 +97,24 @@ class Thrown {
 
 type Scope = Record<string, unknown>;
 
-/** Where the clocks of two objects start. They differ, so that a time that the objects share shows. */
-const CLOCKS_MS = [1_000, 2_000];
+/** The two instances' clocks start at different times, which exposes a time that they share. */
+const CLOCK_STARTS_MS = [1_000, 2_000];
 
-/** The answers of a new object for each clock. They're used in turn, so that what they share shows. */
-function play(Class: unknown, lines: string[], clocksMs: number[]): unknown[][] {
+/**
+ * Runs the lines on one new instance for each clock, and returns each instance's results. The
+ * instances take turns, so that any state that they share leads to a wrong result.
+ */
+function runSequence(Class: unknown, lines: string[], clocksMs: number[]): unknown[][] {
   const [, name] = /new (\w+)/.exec(lines[0])!;
   const scopes = clocksMs.map((ms): Scope => ({ [name]: Class, clock: new FakeClock(ms) }));
-  const answers = scopes.map((): unknown[] => []);
+  const results = scopes.map((): unknown[] => []);
   for (const line of lines) {
     for (const [i, scope] of scopes.entries()) {
-      const answer = run(line, scope);
-      answers[i].push(line === lines[0] && !(answer instanceof Thrown) ? undefined : answer);
+      const result = run(line, scope);
+      results[i].push(line === lines[0] && !(result instanceof Thrown) ? undefined : result);
     }
   }
-  return answers;
+  return results;
 }
 
 function run(line: string, scope: Scope): unknown {
@@ -105,7 +122,8 @@ function run(line: string, scope: Scope): unknown {
   try {
     if (name in scope) throw new SyntaxError(`${name} has already been declared`);
     const value = evaluate(scope);
-    if (value instanceof Promise) value.catch(() => {}); // unhandled, it would end the cell
+    // An unhandled rejection would end the cell that runs the check.
+    if (value instanceof Promise) value.catch(() => {});
     if (name) scope[name] = value;
     return value;
   } catch (error) {
@@ -118,14 +136,17 @@ const compile = memoize((line: string) => {
   return { name, evaluate: new Function('scope', `with (scope) return ${code}`) };
 });
 
-/** As much of the learner's answer as a right one has. */
-function comparable(answer: unknown, expected: unknown): unknown {
-  if (answer instanceof Thrown) return answer;
+/**
+ * Reduces the learner's result to the parts that the expected result has, so extra fields are
+ * allowed.
+ */
+function comparable(result: unknown, expected: unknown): unknown {
+  if (result instanceof Thrown) return result;
   if (expected === undefined) return undefined;
-  if (answer instanceof Promise) return answer;
-  if (typeof expected === 'boolean') return Boolean(answer);
-  if (typeof expected !== 'object') return answer;
-  return isObject(answer) ? pick(answer, Object.keys(expected!)) : JSON.stringify(answer);
+  if (result instanceof Promise) return result;
+  if (typeof expected === 'boolean') return Boolean(result);
+  if (typeof expected !== 'object') return result;
+  return isObject(result) ? pick(result, Object.keys(expected!)) : JSON.stringify(result);
 }
 
 /** Describes the wrong result of the last line. A grade shows no table, so the sentence lists the earlier calls too. */
@@ -151,9 +172,9 @@ function describe(value: unknown): string {
   return value instanceof Promise ? 'a promise' : oneLine(literal(value));
 }
 
-/** The lines and their answers. In the second column of answers, only the last counts. */
+/** Shows each line with the learner's result, and the expected result for the last line only. */
 function callTable(lines: string[], yours: unknown[], expected: unknown[]): Shown {
-  const cell = (answer: unknown) => (answer === undefined ? '' : describe(answer));
+  const cell = (result: unknown) => (result === undefined ? '' : describe(result));
   const rows = lines.map((line, i) => {
     const code = `<code>${escape(line)}</code>`;
     return i < lines.length - 1

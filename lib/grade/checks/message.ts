@@ -6,10 +6,10 @@ import { flatten } from '../../show/text';
 
 const MAX_LENGTH = 300;
 
-/** A code span, whose content is literal, or one end of a bold span. */
+/** Matches a code span, whose content is literal, or either end of a bold span. */
 const MARKUP = /(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)|\*\*/g;
 
-/** A learner's text or error as a code span, so that nothing in it counts as markup. */
+/** Returns a learner's text or error as a code span, so that nothing in it is treated as markup. */
 export function quote(value: unknown): string {
   const text = oneLine(value) || "''";
   let fence = '`';
@@ -17,12 +17,12 @@ export function quote(value: unknown): string {
   return fence === '`' ? fence + text + fence : `${fence} ${text} ${fence}`;
 }
 
-/** A learner's value as a code span, written as in source code, so that `'false'` differs from `false`. */
+/** Returns a value as a code span in source notation, so that `'false'` differs from `false`. */
 export function quoteValue(value: unknown): string {
   return quote(literal(value));
 }
 
-/** A value as source code would write it. Objects inside an object are abbreviated. */
+/** Returns a value as it would be written in source code, with nested objects abbreviated. */
 export function literal(value: unknown, isNested = false): string {
   if (typeof value === 'string') return value.includes("'") ? `"${value}"` : `'${value}'`;
   if (typeof value === 'bigint') return `${value}n`;
@@ -35,31 +35,39 @@ export function literal(value: unknown, isNested = false): string {
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
-/** A value from the learner's code in a sentence: bare if it's a plain number or name, or else quoted. */
+/**
+ * Formats a value for use in a sentence. A number or a short word stays bare, and anything else is
+ * quoted.
+ */
 export function mention(value: unknown): string {
   const isPlain =
     typeof value === 'number' || (typeof value === 'string' && /^[a-z]{1,20}$/i.test(value));
   return isPlain ? String(value) : quoteValue(value);
 }
 
-/** Any value as one short line that's safe to print in a terminal. */
+/** Converts any value to one short line that is safe to print in a terminal. */
 export function oneLine(value: unknown): string {
-  const start = textOf(value).slice(0, 10 * MAX_LENGTH); // a megabyte isn't worth cleaning
+  // The text may be megabytes long, so only its beginning is cleaned.
+  const start = textOf(value).slice(0, 10 * MAX_LENGTH);
   return truncate(flatten(start).trim(), { length: MAX_LENGTH, omission: '…' });
 }
 
-/** The first lines of any value, each safe to print. An assertion's diff needs its line breaks. */
+/**
+ * Returns the first lines of a value, each safe to print. It keeps the line breaks of an
+ * assertion's diff.
+ */
 export function firstLines(value: unknown, count: number): string {
   const lines = textOf(value).trimEnd().split('\n');
   const shown = lines.slice(0, count).map((line) => line.trim() && oneLine(line));
   return [...shown, ...(lines.length > count ? ['…'] : [])].join('\n');
 }
 
-/** A message for a terminal or a spreadsheet. */
+/** Returns a message without its bold markers, for a terminal or a spreadsheet. */
 export function plainText(message: string): string {
   return message.replace(MARKUP, (found, fence?: string) => (fence ? found : ''));
 }
 
+/** Returns a message as HTML, in which everything except its code and bold spans is escaped. */
 export function htmlOf(message: string): string {
   let isBold = false;
   const html = escape(message).replace(MARKUP, (_found, _fence, code?: string) => {

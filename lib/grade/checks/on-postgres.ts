@@ -7,7 +7,12 @@ import { SetupError, UnreadableAnswer, type Verdict } from './question';
 /** Runs the learner's statement, with these values for `$1`, `$2`, … */
 export type Statement = (...values: unknown[]) => Promise<Row[]>;
 
-/** Judges on a PostgreSQL of its own, so that nothing the learner did before counts. */
+/**
+ * Calls `judge` with a new PostgreSQL server and returns its verdict, so that nothing the learner
+ * did earlier affects the check.
+ *
+ * @throws a `SetupError` if the server fails, because that says nothing about the answer
+ */
 export async function withPostgres(
   judge: (postgres: Database) => Promise<Verdict>,
 ): Promise<Verdict> {
@@ -23,7 +28,10 @@ export async function withPostgres(
   }
 }
 
-/** The learner writes SQL, which is judged in a new shop. */
+/**
+ * Creates a check for an answer in SQL, which calls `judge` with the statement and a new shop
+ * database.
+ */
 export function anSqlStatement(judge: (statement: Statement, shop: Shop) => Promise<Verdict>) {
   return async (sql: unknown): Promise<Verdict> => {
     if (typeof sql !== 'string' || sql.trim() === '') {
@@ -47,7 +55,8 @@ async function run(shop: Shop, sql: string, values: unknown[]): Promise<Row[]> {
   try {
     return await shop.query(sql, values.length > 0 ? values : undefined);
   } catch (error) {
-    if (!('severity' in Object(error))) throw error; // the connection failed, not the statement
+    // PostgreSQL's own errors have a severity. Any other error means that the connection failed.
+    if (!('severity' in Object(error))) throw error;
     throw new UnreadableAnswer(
       `PostgreSQL reported an error for your statement: ${quote((error as Error).message)}`,
     );

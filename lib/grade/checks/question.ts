@@ -1,41 +1,56 @@
 import type { Shown } from '../../show/shown';
 import { quote } from './message';
 
-/** Something to answer in a notebook, and how an answer is judged. */
+/** A question of an exercise, with the check that judges an answer to it. */
 export interface Question {
   id: string;
   title: string;
   points: number;
   /** The name that the learner's cell defines. */
   answer: string;
-  /** Each says more than the one before, and the last stops one step short of the answer. */
+  /**
+   * Each hint reveals more than the previous one, and the last stops one step short of the answer.
+   */
   hints: string[];
+  /** Returns the verdict on an answer. It may throw an `UnreadableAnswer` or a `SetupError`. */
   check(answer: unknown): Verdict | Promise<Verdict>;
 }
 
+/** What a check concluded about an answer. */
 export interface Verdict {
   result: 'passed' | 'failed' | 'not attempted';
-  /** What was seen. `Code` and **bold** as in Markdown; a learner's text goes through `quote`. */
+  /**
+   * What the check observed, with `code` and **bold** as in Markdown. Pass a learner's text through
+   * `quote`.
+   */
   message: string;
-  /** The run or the calls that the message speaks of. */
+  /** A picture or table of the run that the message describes. */
   shows?: Shown;
 }
 
+/** Returns the verdict for a right answer. */
 export const passed = (message: string, shows?: Shown): Verdict => ({
   result: 'passed',
   message,
   shows,
 });
+/** Returns the verdict for a wrong answer. */
 export const failed = (message: string, shows?: Shown): Verdict => ({
   result: 'failed',
   message,
   shows,
 });
 
-/** The answer isn't of the kind that was asked for. The message is a verdict's. */
+/**
+ * Thrown if an answer isn't of the kind that the question asks for. Its message becomes a failed
+ * verdict.
+ */
 export class UnreadableAnswer extends Error {}
 
-/** The check itself couldn't run, as when PostgreSQL doesn't start. That says nothing about the answer. */
+/**
+ * Thrown if the check itself can't run, for example because PostgreSQL doesn't start. The answer
+ * gets no verdict.
+ */
 export class SetupError extends Error {}
 
 export const REPLACE_STUB = 'Replace `notAttempted()` with your answer.';
@@ -44,7 +59,7 @@ const BLANK = Symbol('not attempted');
 let callCount = 0;
 
 /** Marks the place where your answer goes. Replace the call with your answer. */
-// oxlint-disable-next-line no-explicit-any -- it has to fit wherever an answer does
+// oxlint-disable-next-line no-explicit-any -- the call has to compile in place of an answer of any type
 export function notAttempted(): any {
   callCount += 1;
   return BLANK;
@@ -95,15 +110,16 @@ function blanksIn(answer: unknown): Verdict | undefined {
 
 const unanswered = (message: string): Verdict => ({ result: 'not attempted', message });
 
-// Checks share the console, the count of `notAttempted()` calls and their database, so they queue.
-
 const MAX_LINES = 20;
-const PRINTERS = ['log', 'info', 'debug', 'warn', 'error'] as const;
+const CONSOLE_METHODS = ['log', 'info', 'debug', 'warn', 'error'] as const;
 
 let queue: Promise<unknown> = Promise.resolve();
 let restoreConsole: (() => void) | undefined;
 
-/** Runs a check after those that were started before it, and limits what it prints. */
+/**
+ * Runs a check after those that were started before it, and limits what it prints. Checks can't
+ * overlap, because they share the console, the count of `notAttempted()` calls and their database.
+ */
 function oneAtATime<Result>(check: () => Promise<Result>): Promise<Result> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   stop?.addEventListener('abort', abandonChecks);
@@ -115,15 +131,20 @@ function oneAtATime<Result>(check: () => Promise<Result>): Promise<Result> {
   return result;
 }
 
-/** A check that the kernel has stopped may never settle, and then no `finally` of it runs. */
+/**
+ * Resets the queue and the console, because a check that the kernel has stopped may never settle.
+ */
 function abandonChecks(): void {
   queue = Promise.resolve();
   restoreConsole?.();
 }
 
-/** A check may call the learner's code thousands of times, and the code may print each time. */
+/**
+ * Limits how many messages the console prints, and returns a function that removes the limit. A
+ * check may call the learner's code thousands of times, and the code may print each time.
+ */
 function limitConsole(): () => void {
-  const originals = new Map(PRINTERS.map((name) => [name, console[name]]));
+  const originals = new Map(CONSOLE_METHODS.map((name) => [name, console[name]]));
   let linesLeft = MAX_LINES;
   for (const [name, print] of originals) {
     console[name] = (...values: unknown[]) => {
@@ -135,6 +156,7 @@ function limitConsole(): () => void {
   }
   return () => {
     for (const [name, print] of originals) console[name] = print;
-    originals.clear(); // a stopped check that ends after all mustn't undo the next one's limit
+    // A stopped check may still finish and call this again, which must not remove a later limit.
+    originals.clear();
   };
 }

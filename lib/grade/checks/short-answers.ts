@@ -1,24 +1,33 @@
-import mapValues from 'lodash/mapValues';
+// Checks for answers that are a letter, a prediction or an ordering, and the readers that parse
+// them. Case, spaces, quotes and a final full stop never affect a verdict.
 import isObject from 'lodash/isObject';
+import mapValues from 'lodash/mapValues';
 import type { Shown } from '../../show/shown';
 import { timeline } from '../../show/timeline';
 import { runOrdering } from '../../sim/account';
-import { type AccountOptions, type Trace } from '../../sim/trace';
+import type { AccountOptions, Trace } from '../../sim/trace';
 import type { Fencing } from '../../sim/storage';
 import { quote, quoteValue } from './message';
 import { failed, passed, UnreadableAnswer, type Verdict } from './question';
 
-/** The right value of a part of an answer, and how to read what the learner typed there. */
+/** The right value for one field of an answer, and the reader for what the learner typed there. */
 type Prediction = [right: unknown, read: Reader<unknown>];
 
-/** The learner says what comes of something. A right answer is told why, and sees it. */
-export function predicts(parts: Record<string, Prediction>, why: string, shows: () => Shown) {
+/**
+ * Creates a check for an object of predictions. Only a right answer is shown the explanation and
+ * the picture, because they give the answer away.
+ */
+export function predicts(
+  parts: Record<string, Prediction>,
+  explanation: string,
+  shows: () => Shown,
+) {
   return (answer: unknown): Verdict => {
     const all = Object.entries(parts);
     const wrong = all.filter(
       ([name, [right, read]]) => read(field(answer, name), quote(name)) !== right,
     );
-    if (wrong.length === 0) return passed(why, shows());
+    if (wrong.length === 0) return passed(explanation, shows());
     const verb = wrong.length === 1 ? 'is' : 'are';
     // Naming a wrong boolean would give the answer away.
     if (wrong.some(([, [right]]) => typeof right === 'boolean')) {
@@ -33,26 +42,34 @@ export function predicts(parts: Record<string, Prediction>, why: string, shows: 
   };
 }
 
-/** The learner says how a run ends, and what the storage refused. */
-export function predictsRun(ordering: string, storage: Fencing, why: string) {
+/**
+ * Creates a check for a prediction of a run's final balance and of the request that storage
+ * rejects.
+ */
+export function predictsRun(ordering: string, storage: Fencing, explanation: string) {
   const trace = runOrdering(ordering, { storage });
   return predicts(
     { finalBalance: [trace.finalBalance, readNumber], refused: refusedIn(trace) },
-    why,
+    explanation,
     () => timeline(trace),
   );
 }
 
-/** The learner picks a statement by its letter. For each, there's something to say. */
-export function picks(right: string, says: Record<string, string>) {
-  const readLetter = oneOf(mapValues(says, (_, letter) => [`option ${letter}`]));
+/**
+ * Creates a check for a multiple-choice question. `feedback` has a message for each option's
+ * letter.
+ */
+export function picks(right: string, feedback: Record<string, string>) {
+  const readLetter = oneOf(mapValues(feedback, (_, letter) => [`option ${letter}`]));
   return (answer: unknown): Verdict => {
     const letter = readLetter(answer, 'Your answer');
-    return letter === right ? passed(says[letter]) : failed(says[letter]);
+    return letter === right ? passed(feedback[letter]) : failed(feedback[letter]);
   };
 }
 
-/** The first request that the storage refused, as learners write it: `A's write`, or `nothing`. */
+/**
+ * Returns the first request that storage rejected, as learners write it: `A's write`, or `nothing`.
+ */
 export function refusedIn({ rows }: Trace): Prediction {
   const row = rows.find(({ refused, to }) => refused && to === 'storage');
   return [row ? `${row.who}'s ${row.step}` : 'nothing', readRequest];
@@ -69,54 +86,65 @@ const readRequest = oneOf({
 const NO_LOST_UPDATE =
   "This ordering doesn't lose an update. For that to happen, storage has to accept a write that is based on an outdated balance.";
 
-/** The learner finds an ordering that loses an update, and to which there's no objection. */
+/**
+ * Creates a check for an ordering that loses an update.
+ *
+ * @param objection returns a message if the ordering loses an update but breaks another rule of the
+ * question
+ */
 export function anOrdering(
   options: AccountOptions,
-  why: string,
+  explanation: string,
   objection: (trace: Trace) => string | false = () => false,
 ) {
   return (answer: unknown): Verdict => {
-    // Two clients are enough, but the lab has five, and a proof with them is a proof.
+    // Two clients are enough, but an ordering that uses all five of the simulator's is valid too.
     const trace = runOrdering(readOrdering(answer, 'ABCDEP'), options);
     const fault = trace.lostUpdate ? objection(trace) : NO_LOST_UPDATE;
-    return fault ? failed(fault, timeline(trace)) : passed(why, timeline(trace));
+    return fault ? failed(fault, timeline(trace)) : passed(explanation, timeline(trace));
   };
 }
 
-// Reads what a learner typed. Case, spaces, quotes and a full stop never matter.
-
-/** Turns what was typed into the value that it means. `name` is for the error. */
+/**
+ * Converts what the learner typed to the value that it means, or throws an error that mentions
+ * `name`.
+ */
 type Reader<Value> = (typed: unknown, name: string) => Value;
 
-/** Far more than any question needs, and few enough to draw. */
+/** This is far more than any question needs, but a timeline of this length can still be drawn. */
 const MAX_LETTERS = 100;
 
-/** Reads one of these values, or another spelling that's listed with it. */
+/**
+ * Creates a reader that accepts each key of `values` or its listed spellings, and returns the key.
+ */
 export function oneOf(values: Record<string, string[]>): Reader<string> {
   return (typed, name) => {
     const allowed = Object.keys(values);
     const found = allowed.find((value) =>
       [value, ...values[value]].some((spelling) => normalize(spelling) === normalize(typed)),
     );
-    return found ?? refuse(typed, name, `one of ${allowed.map(quote).join(', ')}`);
+    return found ?? throwUnreadable(typed, name, `one of ${allowed.map(quote).join(', ')}`);
   };
 }
 
+/** Reads `true` or `false`, which may also be written as words such as `yes` and `no`. */
 export const readBoolean: Reader<boolean> = (typed, name) =>
   oneOf({ true: ['yes', 'holds', 'passes'], false: ['no', 'fails'] })(typed, name) === 'true';
 
 const readNumber: Reader<number> = (typed, name) => {
   const text = normalize(typed);
-  return /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : refuse(typed, name, 'a number');
+  return /^-?\d+(\.\d+)?$/.test(text) ? Number(text) : throwUnreadable(typed, name, 'a number');
 };
 
-/** Reads an ordering of these letters. Commas, dashes and arrows may stand between them. */
+/**
+ * Returns the typed ordering in capitals, without any commas, dashes or arrows between its letters.
+ */
 export function readOrdering(typed: unknown, letters: string): string {
   const ordering = normalize(typed)
     .replace(/[,;.>→\p{Pd}]/gu, '')
     .toUpperCase();
   if (ordering === '' || [...ordering].some((letter) => !letters.includes(letter))) {
-    refuse(typed, 'Your ordering', "a string of the letters A, B and P, such as `'ABPB'`");
+    throwUnreadable(typed, 'Your ordering', "a string of the letters A, B and P, such as `'ABPB'`");
   }
   if (ordering.length > MAX_LETTERS) {
     throw new UnreadableAnswer(
@@ -126,9 +154,10 @@ export function readOrdering(typed: unknown, letters: string): string {
   return ordering;
 }
 
-/** A part of an answer that's an object. */
+/** Returns a field of an answer that should be an object, and throws if the field is missing. */
 export function field(answer: unknown, name: string): unknown {
-  if (!isObject(answer)) refuse(answer, 'Your answer', `an object with the field ${quote(name)}`);
+  if (!isObject(answer))
+    throwUnreadable(answer, 'Your answer', `an object with the field ${quote(name)}`);
   const key =
     name in answer ? name : Object.keys(answer).find((key) => normalize(key) === normalize(name));
   if (key === undefined)
@@ -144,6 +173,6 @@ function normalize(typed: unknown): string {
     .toLowerCase();
 }
 
-function refuse(typed: unknown, name: string, wanted: string): never {
+function throwUnreadable(typed: unknown, name: string, wanted: string): never {
   throw new UnreadableAnswer(`${name} is ${quoteValue(typed)}, but it has to be ${wanted}.`);
 }

@@ -13,43 +13,57 @@ import type { Shown } from '../../show/shown';
 import { oneLine, quote, quoteValue } from './message';
 import { failed, passed, UnreadableAnswer, type Verdict } from './question';
 
-/** Clients that run the learner's function at the same time, on one resource. */
+/** A scenario in which several clients run the learner's function concurrently on one resource. */
 export interface Race<Resource extends object> {
-  /** What a failure has to say first, where the race isn't the obvious one. */
+  /**
+   * Describes the scenario at the start of a failure's message, if it isn't the one in the task.
+   */
   setting?: string;
-  /** A new one for each run. If it notes a `misuse`, a failure names that as its cause. */
+  /**
+   * Creates the resource for a run. If the resource sets `misuse`, a failure names that as its
+   * cause.
+   */
   resource(): Resource;
   clients: Record<string, Client>;
   faults?: { lost?: number; pauses?: number[] };
-  /** What's wrong in the end, if anything is. */
-  fault(resource: Resource, returned: Returned): string | undefined;
+  /** Returns a message if the run ended in a wrong state, and otherwise `undefined`. */
+  describeViolation(resource: Resource, returned: Returned): string | undefined;
 }
 
 interface Client {
-  /** Which function it calls, if the answer is an object with several. */
+  /** The function that the client calls, if the answer is an object with several functions. */
   method?: string;
-  /** What it passes after the resource. */
+  /** The arguments that the client passes after the resource. */
   args?: unknown[];
-  /** The task promises it all its replies, so a run in which it loses one isn't judged. */
+  /**
+   * The task says that this client's messages are never lost, so runs that lose one aren't judged.
+   */
   losesNothing?: boolean;
 }
 
 /** What each client's function returned. */
 export type Returned = Record<string, unknown>;
 
-/** For each race. It's a count and not a time, so that a grade doesn't depend on the machine. */
+/**
+ * The limit for each race. It is a count instead of a time, so a grade doesn't depend on the
+ * machine.
+ */
 const MAX_ORDERINGS = 5_000;
 
-/** Enough for any counterexample, and to see how an endless run repeats itself. */
+/** This is enough to show any counterexample, and to show how an endless run repeats itself. */
 const MAX_DRAWN_STEPS = 20;
 
-/** Runs the learner's `async` function in every ordering, and shows the simplest run that ends badly. */
+/**
+ * Creates a check that runs the learner's `async` function in every ordering of each race, up to
+ * `MAX_ORDERINGS`. A failure shows the simplest failing run, and a pass says whether the search was
+ * complete.
+ */
 export function survivesRaces<Resource extends object>(...races: Race<Resource>[]) {
   return async (answer: unknown): Promise<Verdict> => {
     let orderings = 0;
     let isComplete = true;
     for (const each of races) {
-      const { failure, judged, exhausted } = await search(each, answer).catch(blameAnswer);
+      const { failure, judged, exhausted } = await search(each, answer).catch(rethrowAsUnreadable);
       if (failure) return failure;
       orderings += judged;
       isComplete &&= exhausted;
@@ -69,26 +83,27 @@ function summaryOf(orderings: number, isComplete: boolean, lost: number): string
 
 interface Run {
   resource: { misuse?: string };
-  workers: Record<string, Worker>;
-  fault?: string;
+  watchedClients: Record<string, WatchedClient>;
+  violation?: string;
 }
 
 async function search<Resource extends object>(
-  { setting, resource, clients, faults, fault }: Race<Resource>,
+  { setting, resource, clients, faults, describeViolation }: Race<Resource>,
   answer: unknown,
 ) {
   const names = Object.keys(clients);
   const jobs = mapValues(clients, (client) => jobOf(answer, client));
-  let run!: Run; // the latest; `race` plays a counterexample last
+  // This is always the latest run. `race` replays a counterexample last, so it describes that run.
+  let run!: Run;
   let judged = 0;
   const isExempt = () =>
-    names.some((name) => clients[name].losesNothing && run.workers[name].hadLoss);
+    names.some((name) => clients[name].losesNothing && run.watchedClients[name].hasLostMessage);
 
   const { counterexample, cutRun, exhausted } = await race({
     shared: {
       storage: inMemory(() => {
         const fresh = resource();
-        run = { resource: fresh, workers: mapValues(clients, () => new Worker()) };
+        run = { resource: fresh, watchedClients: mapValues(clients, () => new WatchedClient()) };
         return fresh;
       }),
     },
@@ -96,24 +111,24 @@ async function search<Resource extends object>(
       jobs,
       (job, name) =>
         async ({ storage }: { storage: object }) =>
-          run.workers[name].run(job, storage).catch((error: unknown) => {
-            run.fault ??= threw(name, error);
+          run.watchedClients[name].run(job, storage).catch((error: unknown) => {
+            run.violation ??= threw(name, error);
           }),
     ),
     faults,
     invariants: {
       'no client throws an error or loops forever': () => {
-        const endless = names.find((name) => run.workers[name].isEndless);
-        run.fault ??= endless && didNotFinish(endless);
-        return isExempt() || !run.fault;
+        const endless = names.find((name) => run.watchedClients[name].isEndless);
+        run.violation ??= endless && didNotFinish(endless);
+        return isExempt() || !run.violation;
       },
     },
     atEnd: {
       'the result is correct': ({ storage }, { returned }) => {
         if (isExempt()) return true;
         judged += 1;
-        run.fault ??= fault(storage, returned);
-        return !run.fault;
+        run.violation ??= describeViolation(storage, returned);
+        return !run.violation;
       },
     },
     maxOrderings: MAX_ORDERINGS,
@@ -121,15 +136,15 @@ async function search<Resource extends object>(
     onProgress: () => {},
   });
 
-  const bad = counterexample ?? cutRun;
-  if (!bad) return { judged, exhausted };
-  const effect = run.fault ?? endOf(bad);
+  const failingRun = counterexample ?? cutRun;
+  if (!failingRun) return { judged, exhausted };
+  const effect = run.violation ?? describeEnd(failingRun);
   const message = [misuseIn(run), setting, effect].filter(Boolean).join(' ');
-  return { judged, exhausted, failure: failed(message, draw(bad)) };
+  return { judged, exhausted, failure: failed(message, draw(failingRun)) };
 }
 
-/** What went wrong in a run that `race` itself has ended. */
-function endOf({ failure, unfinished }: RaceRun & { failure?: RaceFailure }): string {
+/** Explains a run that `race` ended itself, because a client threw an error or didn't finish. */
+function describeEnd({ failure, unfinished }: RaceRun & { failure?: RaceFailure }): string {
   if (failure?.kind === 'threw') return threw(failure.client, failure.error);
   return didNotFinish(unfinished[0]);
 }
@@ -158,36 +173,46 @@ function jobOf(answer: unknown, { method, args = [] }: Client): Job {
   return (resource) => job.call(answer, resource, ...structuredClone(args));
 }
 
-function misuseIn({ resource, workers }: Run): string | undefined {
+function misuseIn({ resource, watchedClients }: Run): string | undefined {
   return (
-    resource.misuse ?? Object.values(workers).find((worker) => worker.missingAwait)?.missingAwait
+    resource.misuse ??
+    Object.values(watchedClients).find((client) => client.missingAwait)?.missingAwait
   );
 }
 
-/** `race` refuses code that escapes its scheduler or doesn't repeat, and says why. */
-function blameAnswer(error: unknown): never {
+/**
+ * `race` throws a `RaceError` if code escapes its scheduler or isn't deterministic. That is a
+ * mistake in the answer, so the error becomes a failed verdict.
+ */
+function rethrowAsUnreadable(error: unknown): never {
   throw error instanceof RaceError ? new UnreadableAnswer(oneLine(error.message)) : error;
 }
 
-/** The learner's function, with all of its arguments but the resource. */
+/** The learner's function, with all of its arguments already bound except for the resource. */
 type Job = (resource: object) => unknown;
 
-/** Several times what a right answer needs, with all its retries. */
-const MAX_REQUESTS = 40;
+/**
+ * A client that exceeds this is treated as endless. A right answer needs far fewer, even with
+ * retries.
+ */
+const MAX_REQUESTS_PER_CLIENT = 40;
 
-/** One client in one run. It runs the learner's function, and watches how that uses the resource. */
-class Worker {
-  /** A request or a reply of its own got lost. */
-  hadLoss = false;
-  private turns = 0;
+/**
+ * One client in one run. It runs the learner's function, and records how that uses the resource.
+ */
+class WatchedClient {
+  /** Whether one of this client's requests or replies was lost. */
+  hasLostMessage = false;
+  private generatorSteps = 0;
   private keyword: 'await' | 'yield' = 'await';
-  private readonly requests: Request[] = [];
+  private readonly requests: TrackedReply[] = [];
 
+  /** Whether the client has sent so many requests that it must be in an endless loop. */
   get isEndless(): boolean {
-    return Math.max(this.requests.length, this.turns) > MAX_REQUESTS;
+    return Math.max(this.requests.length, this.generatorSteps) > MAX_REQUESTS_PER_CLIENT;
   }
 
-  /** Names a request for whose reply nobody has waited, if there is one. */
+  /** A message about the first request whose reply the code didn't wait for, if there is one. */
   get missingAwait(): string | undefined {
     const ignored = this.requests.find(({ isAwaited }) => !isAwaited);
     return (
@@ -196,25 +221,30 @@ class Worker {
     );
   }
 
-  /** Runs the job, and starts it again after each loss that it doesn't catch. */
+  /**
+   * Runs the job and returns its result. The job is retried after each lost message that it doesn't
+   * catch.
+   */
   async run(job: Job, remote: object): Promise<unknown> {
     const resource = this.watch(remote);
     for (;;) {
       try {
         const result = job(resource);
-        return await (isGenerator(result) ? this.drive(result) : result);
+        return await (isGenerator(result) ? this.runGenerator(result) : result);
       } catch (error) {
         if (!(error instanceof ConnectionLost)) throw error;
       }
     }
   }
 
-  /** Notebooks of format 2 have generators, in which `yield` gives the reply to the last request. */
-  private async drive(generator: Generator | AsyncGenerator): Promise<unknown> {
+  /**
+   * Runs an answer from notebook format 2, in which `yield` returns the reply to the last request.
+   */
+  private async runGenerator(generator: Generator | AsyncGenerator): Promise<unknown> {
     this.keyword = 'yield';
     const earlier = this.requests.length;
     let reply: unknown;
-    for (; !this.isEndless; this.turns += 1) {
+    for (; !this.isEndless; this.generatorSteps += 1) {
       const { done, value } = await generator.next(reply);
       if (done) return value;
       reply = await this.requests.slice(earlier).at(-1);
@@ -231,8 +261,10 @@ class Worker {
           if (typeof send !== 'function') return send;
           return (...args: unknown[]) => {
             const reply: Promise<unknown> = send(...args);
-            reply.catch((error: unknown) => (this.hadLoss ||= error instanceof ConnectionLost));
-            const request = new Request(String(method), reply);
+            reply.catch(
+              (error: unknown) => (this.hasLostMessage ||= error instanceof ConnectionLost),
+            );
+            const request = new TrackedReply(String(method), reply);
             this.requests.push(request);
             return request;
           };
@@ -244,8 +276,10 @@ class Worker {
 
 type Handler = (value: unknown) => unknown;
 
-/** A promise of a reply that knows whether anybody waits for it. A native one doesn't tell. */
-class Request {
+/**
+ * Wraps a promise to record whether any code waits for it, which a native promise doesn't reveal.
+ */
+class TrackedReply {
   isAwaited = false;
 
   constructor(
@@ -253,7 +287,7 @@ class Request {
     private readonly reply: Promise<unknown>,
   ) {}
 
-  // oxlint-disable-next-line no-thenable -- `await` has to call it
+  // oxlint-disable-next-line no-thenable -- `await` calls this method, which is how the wait is detected
   then(onReply?: Handler, onError?: Handler): Promise<unknown> {
     this.isAwaited = true;
     return this.reply.then(onReply, onError);

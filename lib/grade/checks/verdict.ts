@@ -3,7 +3,7 @@ import { scoreQuestion } from '../score';
 import { htmlOf, plainText } from './message';
 import type { Question, Verdict } from './question';
 
-/** What an answer has earned, as data that JSON can hold. */
+/** The result of a check and the points that it earned, as plain data. */
 export interface Mark {
   id: string;
   title: string;
@@ -13,7 +13,7 @@ export interface Mark {
   message: string;
 }
 
-/** What `check` returns: a verdict that draws itself. */
+/** The result of `check`. A notebook displays it, and a program can read its `verdict`. */
 export class Checked extends Shown {
   constructor(
     { html, text }: Shown,
@@ -23,13 +23,16 @@ export class Checked extends Shown {
   }
 }
 
+/** The words with which a displayed verdict begins. */
 export const HEADS: Record<Verdict['result'], string> = {
   passed: '✓ **Right.**',
   failed: '✗ **Not yet.**',
   'not attempted': '○ **Not attempted.**',
 };
 
-/** A verdict as a cell shows it, with the question's hints folded below it. */
+/**
+ * Returns a verdict as a cell displays it. Unless the answer passed, the hints are folded below it.
+ */
 export function showVerdict(question: Question, verdict: Verdict): Checked {
   const { result, message, shows } = verdict;
   const parts = [prose(`${HEADS[result]} ${message}`)];
@@ -38,10 +41,10 @@ export function showVerdict(question: Question, verdict: Verdict): Checked {
   return new Checked(stack(...parts), scoreQuestion(question, { result, message }));
 }
 
-/** Each hint opens the way to the next. */
+/** Nests each hint inside the previous one, so that the learner opens them in order. */
 function folded([hint, ...others]: string[], summary = 'Hint'): Shown {
   const more = others.length > 0 ? folded(others, 'Another hint').html : '';
-  // Unlike the folded answers in lessons: no lines and circles.
+  // The inline styles remove the borders and markers that a lesson's folded answers have.
   const html =
     `<details style="border:0;margin-top:8px">` +
     `<summary style="cursor:pointer;list-style:revert">${quiet(summary)}</summary>` +
@@ -49,7 +52,7 @@ function folded([hint, ...others]: string[], summary = 'Hint'): Shown {
   return new Shown(html, '');
 }
 
-/** A paragraph with `code` and **bold** as in Markdown. */
+/** Returns a paragraph in which `code` and **bold** are formatted as in Markdown. */
 export function prose(text: string): Shown {
   return new Shown(`<p>${htmlOf(text)}</p>`, plainText(text));
 }

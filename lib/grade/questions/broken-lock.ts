@@ -4,7 +4,10 @@ import type { StepLabel, World } from '../../explore/world';
 import { failed, passed, type Verdict } from '../checks/question';
 import { field, oneOf, readOrdering } from '../checks/short-answers';
 
-/** 3.7: the learner names the broken sample, and an ordering after which two clients hold the lock. */
+/**
+ * Judges question 3.7, whose answer names the broken sample and an ordering after which two clients
+ * hold the lock.
+ */
 export function judgeBrokenLock(answer: unknown): Verdict {
   const sample = readSample(field(answer, 'sample'), '`sample`');
   if (sample !== '3') return failed(`Sample ${sample} isn't the broken one. ${SAMPLES[sample]}`);

@@ -9,9 +9,10 @@ import { paragraph, quiet, stack } from '../../show/shown';
 /** The questions that need no database. */
 export const pageQuestions: Question[] = [...exercise1, ...exercise2, ...exercise3];
 
+/** Checks your answer to a question in the same way as `npm run grade`, and returns the verdict. */
 export const check = checkOf(pageQuestions);
 
-/** The last verdict on each question that a cell has asked about. */
+/** The latest verdict for each question that a cell has checked, by the question's id. */
 export const verdicts: Record<string, Verdict> = {};
 
 /** The course's own kernel doesn't run a cell that depends on outdated code, but plain tslab does. */

@@ -1,22 +1,27 @@
+// The races of exercise 3: the resources that its workers share, what each worker does, and what
+// has to be true at the end.
 import cloneDeep from 'lodash/cloneDeep';
 import isEqual from 'lodash/isEqual';
 import uniq from 'lodash/uniq';
 import { mention, quoteValue } from '../checks/message';
 import type { Race, Returned } from '../checks/survives-races';
 
-// What the workers of exercise 3 share.
-
-/** A row of a database, in 3.2 and 3.6. */
+/** A database row with an atomic `update`, for questions 3.2 and 3.6. */
 class Row<Values extends object> {
-  /** What each change put there. */
+  /** The row's values after each change, in order. */
   readonly changes: Values[] = [];
-  /** A wrong use of `update`, which explains a bad end better than the end itself does. */
+  /**
+   * Describes a wrong use of `update`, which explains a failure better than the final state does.
+   */
   misuse?: string;
 
-  /** @param emptied what somebody takes out of the row after each change */
+  /**
+   * @param resetAfterChange the fields that another system consumes, as the bank does with
+   * `transfers`
+   */
   constructor(
     private values: Values,
-    private readonly emptied: Partial<Values> = {},
+    private readonly resetAfterChange: Partial<Values> = {},
   ) {}
 
   read(): Values {
@@ -37,24 +42,26 @@ class Row<Values extends object> {
     }
     if (!changed) return this.values;
     this.changes.push(changed);
-    this.values = { ...changed, ...this.emptied };
+    this.values = { ...changed, ...this.resetAfterChange };
     return changed;
   }
 }
 
-/** The mail service of 3.4. */
+/**
+ * The mail service of question 3.4, which drops an email if it has seen its idempotency key before.
+ */
 class MailService {
   readonly sent: string[] = [];
   private readonly keys = new Set<unknown>();
 
-  send(text: string, key: unknown = Symbol('a key of its own')) {
+  send(text: string, key: unknown = Symbol('a unique key')) {
     if (!this.keys.has(key)) this.sent.push(text);
     this.keys.add(key);
     return true;
   }
 }
 
-/** A file in cloud storage, in 3.8. */
+/** A file in cloud storage that supports conditional writes, for question 3.8. */
 class CloudFile {
   content = { total: 0 };
   private version = 1;
@@ -71,8 +78,6 @@ class CloudFile {
   }
 }
 
-// Who races whom in exercise 3, and what has to be true in the end.
-
 type Order = Row<{ courier: string; token: number }>;
 
 const COURIERS: Record<string, string> = { A: 'Kim', B: 'Ola' };
@@ -80,7 +85,7 @@ const kim = (replaces: boolean) => ({ args: [{ courier: 'Kim', token: 1, replace
 const ola = (replaces: boolean) => ({ args: [{ courier: 'Ola', token: 2, replaces }] });
 const freeOrder = (): Order => new Row({ courier: '', token: 0 });
 
-/** 3.2 */
+/** The races of question 3.2, in which workers assign or replace an order's courier. */
 export const courierRaces: Race<Order>[] = [
   {
     setting:
@@ -88,7 +93,7 @@ export const courierRaces: Race<Order>[] = [
     resource: freeOrder,
     clients: { A: kim(false), B: ola(false) },
     faults: { lost: 2 },
-    fault: oneCourier,
+    describeViolation: oneCourier,
   },
   {
     setting:
@@ -96,14 +101,14 @@ export const courierRaces: Race<Order>[] = [
     resource: () => new Row({ courier: 'Ann', token: 0 }),
     clients: { A: kim(true), B: ola(true) },
     faults: { lost: 2 },
-    fault: newestCourier,
+    describeViolation: newestCourier,
   },
   {
     setting: 'In this run, the order has no courier yet, and A assigns Kim with `replaces` set.',
     resource: freeOrder,
     clients: { A: kim(true) },
     faults: { lost: 2 },
-    fault: oneCourier,
+    describeViolation: oneCourier,
   },
   {
     setting:
@@ -111,7 +116,7 @@ export const courierRaces: Race<Order>[] = [
     resource: freeOrder,
     clients: { A: kim(true), B: ola(false) },
     faults: { lost: 2 },
-    fault: oneCourier,
+    describeViolation: oneCourier,
   },
 ];
 
@@ -162,14 +167,14 @@ const receipt = (order: number, token: number, text = receiptText(order)) => ({
 const countSent = ({ sent }: MailService, text: string): number =>
   sent.filter((email) => String(email).includes(text)).length;
 
-/** 3.4 */
+/** The races of question 3.4, in which each order's receipt has to be sent exactly once. */
 export const receiptRaces: Race<MailService>[] = [
   {
     resource: () => new MailService(),
     clients: { A: receipt(7, 1), B: receipt(7, 2), C: receipt(8, 1) },
     // With a shorter pause, a key that contains the time or the date would pass.
     faults: { lost: 1, pauses: [DAY_MS] },
-    fault(mail) {
+    describeViolation(mail) {
       for (const order of [7, 8]) {
         const count = countSent(mail, receiptText(order));
         if (count === 0) {
@@ -187,7 +192,7 @@ export const receiptRaces: Race<MailService>[] = [
       'Orders 7 and 8 have the same text in this run, because Ann ordered the same meal twice.',
     resource: () => new MailService(),
     clients: { A: receipt(7, 1, SAME_TEXT), C: receipt(8, 1, SAME_TEXT) },
-    fault(mail) {
+    describeViolation(mail) {
       const count = countSent(mail, SAME_TEXT);
       if (count === 2) return undefined;
       return `She should receive two receipts, but she received ${count}. The idempotency key has to identify the order, which the text doesn't do.`;
@@ -201,19 +206,19 @@ const openDay = (): Day =>
   new Row({ isClosed: false, total: 70, transfers: [] as number[] }, { transfers: [] });
 const book = (amount: number) => ({ method: 'book', args: [amount], losesNothing: true });
 
-/** 3.6 */
+/** The races of question 3.6, in which workers close the day while others book payouts. */
 export const payoutRaces: Race<Day>[] = [
   {
     resource: openDay,
     clients: { A: { method: 'close' }, B: { method: 'close' }, C: book(30) },
     faults: { lost: 2 },
-    fault: paidOnce,
+    describeViolation: paidOnce,
   },
   {
     setting: 'In this run, the day stays open, and C and D each book a payout of 20.',
     resource: openDay,
     clients: { C: book(20), D: book(20) },
-    fault(day, { C, D }) {
+    describeViolation(day, { C, D }) {
       const { total } = day.read();
       if (total !== 110) {
         return `The total should rise from 70 to 110, but it is ${mention(total)}.`;
@@ -239,12 +244,15 @@ function paidOnce(day: Day, { C: isBooked }: Returned): string | undefined {
   return `The total was 70, and \`book\` returned ${quoteValue(isBooked)} for a payout of 30, so the bank should pay ${expected}, but it paid ${paid}.`;
 }
 
-/** 3.8. Neither the amount nor a part of the id tells the tips apart. */
+/**
+ * The race of question 3.8. The tips have equal amounts, and one id is a prefix of the other, so
+ * only an answer that compares whole ids can tell them apart.
+ */
 export const tipRace: Race<CloudFile> = {
   resource: () => new CloudFile(),
   clients: { A: { args: [{ id: 't1', amount: 5 }] }, B: { args: [{ id: 't12', amount: 5 }] } },
   faults: { lost: 2 },
-  fault({ content }, returned) {
+  describeViolation({ content }, returned) {
     if (content?.total !== 10)
       return `A and B each add a tip of 5, so the total should be 10, but it is ${mention(content?.total)}.`;
     const wrong = Object.keys(returned).find((worker) => !returned[worker]);

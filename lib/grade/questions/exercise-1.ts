@@ -3,7 +3,7 @@ import { anOrdering, predictsRun } from '../checks/short-answers';
 import { behavesLike } from '../checks/behaves-like';
 import type { Question } from '../checks/question';
 
-/** What 1.6 asks for. */
+/** The reference implementation for question 1.6. */
 class FencedAccount {
   private highestToken = 0;
 
@@ -21,7 +21,10 @@ class FencedAccount {
   }
 }
 
-/** Run the four scenarios, find an ordering, write the check. */
+/**
+ * In exercise 1, the learner predicts four scenarios, finds orderings that lose an update, and
+ * implements fencing.
+ */
 export const exercise1: Question[] = [
   {
     id: '1.1',
@@ -118,7 +121,7 @@ export const exercise1: Question[] = [
     check: behavesLike(FencedAccount, {
       start: 'const it = new FencedAccount(100)',
       calls: ['it.read(2)', 'it.write(2, 120)', 'it.read(9)', 'it.write(9, 190)', 'it.read(10)'],
-      upTo: 4,
+      maxCalls: 4,
     }),
   },
   {
@@ -138,6 +141,7 @@ export const exercise1: Question[] = [
   },
 ];
 
+/** Returns whether a pause comes between some client's read and its write. */
 function pausesBeforeWriting({ rows }: Trace): boolean {
   return rows.some(({ who, step }, write) => {
     if (step !== 'write') return false;

@@ -10,7 +10,7 @@ import type { Question } from '../checks/question';
 import { survivesRaces } from '../checks/survives-races';
 import { storageTests } from './storage-tests';
 
-/** What 2.2 asks for. */
+/** The reference implementation for question 2.2. */
 class Table {
   private newest = { ann: 0, bo: 0 };
 
@@ -21,7 +21,10 @@ class Table {
   }
 }
 
-/** What 2.4 asks for. A version is any value that a write changes, so none is compared here. */
+/**
+ * The reference implementation for question 2.4. It returns no version, because the learner may use
+ * any value that a write changes, so the check must not compare versions.
+ */
 class VersionedAccount {
   private upToDate = new Set<unknown>();
 
@@ -41,7 +44,7 @@ class VersionedAccount {
   }
 }
 
-/** What the clients of 2.5 share. */
+/** The account that the clients of question 2.5 share, which supports conditional writes. */
 class Account {
   balance = 100;
   private version = 0;
@@ -58,7 +61,7 @@ class Account {
   }
 }
 
-/** What 2.7 asks for. */
+/** The reference implementation for question 2.7. */
 class Statement {
   private newest = 0;
 
@@ -71,7 +74,10 @@ class Statement {
   }
 }
 
-/** What 2.8 asks for. It throws where the calls make no sense. */
+/**
+ * The reference implementation for question 2.8. It throws if the calls come in an impossible
+ * order.
+ */
 class Holder {
   private askedMs?: number;
   private untilMs = 0;
@@ -107,7 +113,10 @@ class Holder {
   }
 }
 
-/** Break a check, then build a conditional write, and find out how far it reaches. */
+/**
+ * In exercise 2, the learner tests a broken account, implements conditional writes, and finds their
+ * limits.
+ */
 export const exercise2: Question[] = [
   {
     id: '2.1',
@@ -149,7 +158,7 @@ export const exercise2: Question[] = [
         "it.letsIn('bo', 1)",
         "it.letsIn('bo', 11)",
       ],
-      upTo: 5,
+      maxCalls: 5,
     }),
   },
   {
@@ -171,7 +180,7 @@ export const exercise2: Question[] = [
         'it.write(2, 100, b)',
         'it.write(1, 120, it.read(1))',
       ],
-      upTo: 5,
+      maxCalls: 5,
     }),
   },
   {
@@ -187,7 +196,7 @@ export const exercise2: Question[] = [
     check: survivesRaces({
       resource: () => new Account(),
       clients: { A: { args: [50] }, B: { args: [10] }, C: { args: [5] } },
-      fault: ({ balance }) =>
+      describeViolation: ({ balance }) =>
         balance === 165
           ? undefined
           : `The final balance is ${mention(balance)}, but it should be 165, because the three clients add 50, 10 and 5 to a balance of 100.`,
@@ -224,7 +233,7 @@ export const exercise2: Question[] = [
     ],
     check: behavesLike(Statement, {
       start: 'const it = new Statement(100)',
-      // The newest balance isn't the largest.
+      // A higher token sometimes writes a lower balance, so an answer that compares balances fails.
       calls: [
         'it.write(2, 190)',
         'it.write(9, 120)',
@@ -232,7 +241,7 @@ export const exercise2: Question[] = [
         'it.write(10, 200)',
         'it.balance',
       ],
-      upTo: 5,
+      maxCalls: 5,
     }),
   },
   {
@@ -255,7 +264,8 @@ export const exercise2: Question[] = [
         'clock.advanceMs(1)',
         'it.mayWork()',
       ],
-      upTo: 7, // a grant, a renewal, and a look between their two ends
+      // Seven calls cover a grant, a renewal, and `mayWork` between their two expiry times.
+      maxCalls: 7,
     }),
   },
 ];

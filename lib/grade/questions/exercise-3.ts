@@ -4,7 +4,9 @@ import { survivesRaces } from '../checks/survives-races';
 import { judgeBrokenLock } from './broken-lock';
 import { courierRaces, payoutRaces, receiptRaces, tipRace } from './delivery-races';
 
-/** Say for three jobs what their lock is for, and write the check that each needs. */
+/**
+ * In exercise 3, the learner decides what the locks of three jobs are for, and makes each job safe.
+ */
 export const exercise3: Question[] = [
   {
     id: '3.1',

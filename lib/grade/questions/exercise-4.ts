@@ -4,7 +4,9 @@ import { judgeCloseStore } from './close-store';
 import { judgeFaultTest } from './fault-test';
 import { judgeFindChanges } from './find-changes';
 
-/** Test the importer by freezing a pod, close a store, find out who changed the prices. */
+/**
+ * In exercise 4, the learner tests the importer by freezing a pod, and writes two SQL statements.
+ */
 export const exercise4: Question[] = [
   {
     id: '4.1',

@@ -36,7 +36,10 @@ const MAX_ERROR_LINES = 30;
 /** The pages can't freeze a pod in a transaction, and an answer has to get the same verdict there. */
 const PORTABLE_FREEZE_POINTS = FREEZE_POINTS.filter((point) => point !== 'in-transaction');
 
-/** Runs the learner's test on the correct importers, where it has to pass, and then on the broken ones, where it has to fail. */
+/**
+ * Judges question 4.1. The learner's test has to pass on every correct importer and fail on every
+ * broken one, and the verdict names the first importer for which it doesn't.
+ */
 export async function judgeFaultTest(answer: unknown): Promise<Verdict> {
   if (typeof answer !== 'function') {
     return failed(`Your answer is ${quoteValue(answer)}, but it has to be an \`async\` function.`);
@@ -134,7 +137,7 @@ function requireOneOf(name: string, value: string, allowed: readonly string[]): 
   );
 }
 
-// What the verdicts of 4.1 say about each importer. The keys are the names that programs pass.
+// The rest of this file is what the verdicts say about each importer, by the importer's name.
 
 /** Each description continues the sentence "This importer …". */
 const CORRECT_IMPORTERS: Record<keyof typeof rightImporters, string> = {

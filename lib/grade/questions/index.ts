@@ -5,4 +5,5 @@ import type { Question } from '../checks/question';
 /** All questions of the course. */
 export const questions: Question[] = [...pageQuestions, ...exercise4];
 
+/** Checks your answer to a question in the same way as `npm run grade`, and returns the verdict. */
 export const check = checkOf(questions);

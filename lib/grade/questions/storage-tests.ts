@@ -4,21 +4,25 @@ import type { Trace } from '../../sim/trace';
 import type { World } from '../../explore/world';
 import type { AccountStorage, StorageAnswer } from '../../sim/storage';
 
+/** A request that storage received, and whether it accepted the request. */
 export interface StorageRequest {
   kind: 'read' | 'write';
   token: number;
   accepted: boolean;
 }
 
+/** A run of the account scenario, together with the requests that its storage received. */
 export interface WatchedRun {
   run: AccountRun;
-  /** What the storage was asked, and whether it said yes. */
+  /** Every request so far, in order. */
   requests: StorageRequest[];
 }
 
 /**
- * The tests of 2.1, for a storage that should refuse old tokens. They run in every ordering of two clients and two
- * pauses.
+ * Returns a model for `explore` that tests whether a storage service rejects stale tokens. It
+ * checks the five properties of question 2.1 in every ordering of two clients and two pauses.
+ *
+ * @param storage creates a new storage service for each run
  */
 export function storageTests(
   storage: () => AccountStorage,
@@ -60,7 +64,10 @@ function watch(storage: AccountStorage, requests: StorageRequest[]): AccountStor
   };
 }
 
-/** After a request of the first kind, none of the second kind is accepted with a smaller token. */
+/**
+ * Returns whether every accepted request of the `second` kind has a token at least as high as those
+ * of the accepted requests of the `first` kind before it.
+ */
 function stops(
   requests: StorageRequest[],
   first: StorageRequest['kind'],

@@ -1,6 +1,9 @@
 import type { ImporterTest, Pod } from '../../real/importer';
 
-/** It is low enough that a test can time out on every broken importer within the time limit of a grade. */
+/**
+ * This limit is low enough for a test to time out on every broken importer within a grade's time
+ * limit.
+ */
 const MAX_WAIT_MS = 10_000;
 const TICK_MS = 100;
 

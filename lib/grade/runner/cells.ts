@@ -1,4 +1,5 @@
-// What a cell's text says without being compiled: it may be half-typed, or crash the compiler.
+// Inspects cells with regular expressions instead of a parser, because a cell may be half-typed or
+// may crash the compiler.
 import { manifest, type ManifestEntry } from '../../manifest';
 import type { Question } from '../checks/question';
 import { questions } from '../questions';
@@ -9,13 +10,18 @@ export interface Cell {
   source: string;
 }
 
+/** The manifest's entries for the exercises, in order. */
 export const EXERCISES = manifest.filter(({ kind }) => kind === 'exercise');
 
+/** Returns the questions of an exercise, in order. */
 export function questionsOf({ number }: ManifestEntry): Question[] {
   return questions.filter(({ id }) => id.startsWith(`${number}.`));
 }
 
-/** The exercises that a notebook answers. Its file name says nothing: learners change that. */
+/**
+ * Returns the exercises that a notebook answers. It goes by the cells, because learners rename
+ * files.
+ */
 export function exercisesIn(cells: Cell[]): ManifestEntry[] {
   const code = codeOf(cells);
   const titles = cells.map(({ source }) => /^# (?:Exercise|Solution) (\d+)\b/.exec(source)?.[1]);
@@ -24,7 +30,7 @@ export function exercisesIn(cells: Cell[]): ManifestEntry[] {
     const asked = questionsOf(exercise);
     const answered = asked.filter(({ answer }) => declaration(answer).test(code));
     const hasTitle = titles.includes(exercise.number);
-    // One name proves nothing: `refused` or `assign` could be anybody's.
+    // A single name isn't enough evidence, because any notebook may define `refused` or `assign`.
     return (
       answered.length > (hasTitle ? 0 : asked.length / 2) ||
       (hasTitle ? asked : answered).some(isChecked)
@@ -34,20 +40,24 @@ export function exercisesIn(cells: Cell[]): ManifestEntry[] {
   return EXERCISES.filter((exercise) => questionsOf(exercise).some(isChecked));
 }
 
+/** Returns whether a cell of any type contains a declaration of `name`. */
 export function declares({ type, source }: Cell, name: string): boolean {
   return declaration(name).test(type === 'code' ? withoutComments(source) : source);
 }
 
+/** Returns whether a code cell calls `check` for the question with this id. */
 export function checks(cell: Cell, id: string): boolean {
   return checkCall(id).test(codeOf([cell]));
 }
 
-/** Whether the cell only checks the answer, which a grade does anyway. */
+/**
+ * Returns whether a cell does nothing but check the answer, in which case a grade needn't run it.
+ */
 export function isPlainCheck({ source }: Cell, { id, answer }: Question): boolean {
   return source.trim().replace(/;$/, '').replaceAll('"', "'") === `await check('${id}', ${answer})`;
 }
 
-/** Whether the only answer to a question is a bare `notAttempted()`. */
+/** Returns whether the only answer to a question is a bare `notAttempted()`. */
 export function isBlank(cells: Cell[], question: Question): boolean {
   const { id, answer } = question;
   const code = codeOf(cells.filter((cell) => !isPlainCheck(cell, question)));
@@ -59,7 +69,9 @@ export function isBlank(cells: Cell[], question: Question): boolean {
   return stub.test(code) && !rest.includes(answer) && !checkCall(id).test(rest);
 }
 
-/** Lines keep their numbers. */
+/**
+ * Removes the comments from code, but keeps their line breaks so that line numbers stay the same.
+ */
 export function withoutComments(source: string): string {
   return source.replace(STRING_OR_COMMENT, (text) =>
     text.startsWith('/') ? text.replace(/.+/g, '') : text,

@@ -6,20 +6,21 @@ import path from 'node:path';
 /** A file or directory, on disk or in a zip. */
 export type Entry = FileEntry | Directory | Unreadable;
 
+/** A file on disk or in a zip, whose content is read only on demand. */
 export interface FileEntry {
   kind: 'file';
   name: string;
   size: number;
   parent(): Directory;
   read(): Promise<Buffer>;
-  /** Calls `use` with a path at which the content can be read until `use` is done. */
+  /** Calls `use` with a path at which the file's content is available until `use` has finished. */
   withPath(use: (file: string) => Promise<void>): Promise<void>;
 }
 
 export interface Directory {
   kind: 'directory';
   name: string;
-  /** The top of a zip has none. */
+  /** Returns the enclosing directory, or `undefined` at the top of a zip. */
   parent(): Directory | undefined;
   list(): Entry[];
 }
@@ -30,22 +31,26 @@ interface Unreadable {
   reason: string;
 }
 
-/** What tools put into a clone. It's never looked at. */
+/** Matches the files and directories that tools create in a clone, which the grader ignores. */
 export const TOOL_FILES = /^(\.git|node_modules|\.venv|__pycache__|\.DS_Store|Thumbs\.db)$/;
 
-export function entryAt(place: string): Entry {
-  const name = path.basename(place);
+/**
+ * Returns the entry at a path. Instead of throwing, it returns an `unreadable` entry with the
+ * reason.
+ */
+export function entryAt(location: string): Entry {
+  const name = path.basename(location);
   try {
-    const stats = statSync(place);
-    if (stats.isDirectory()) return directoryAt(place);
+    const stats = statSync(location);
+    if (stats.isDirectory()) return directoryAt(location);
     if (!stats.isFile()) return { kind: 'unreadable', name, reason: "it isn't a regular file" };
     return {
       kind: 'file',
       name,
       size: stats.size,
-      parent: () => directoryAt(path.dirname(place)),
-      read: () => readFile(place),
-      withPath: (use) => use(place),
+      parent: () => directoryAt(path.dirname(location)),
+      read: () => readFile(location),
+      withPath: (use) => use(location),
     };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
@@ -54,28 +59,28 @@ export function entryAt(place: string): Entry {
 }
 
 /** @param ancestors the real paths of the directories through which this one was reached */
-function directoryAt(place: string, ancestors: string[] = []): Directory {
+function directoryAt(location: string, ancestors: string[] = []): Directory {
   const directory: Directory = {
     kind: 'directory',
-    name: path.basename(place),
-    parent: () => directoryAt(path.dirname(place)),
+    name: path.basename(location),
+    parent: () => directoryAt(path.dirname(location)),
     list: once(() =>
-      readdirSync(place)
+      readdirSync(location)
         .filter((name) => !TOOL_FILES.test(name))
         .map(child),
     ),
   };
 
   function child(name: string): Entry {
-    const entry = entryAt(path.join(place, name));
+    const entry = entryAt(path.join(location, name));
     if (entry.kind === 'file') return { ...entry, parent: () => directory };
     if (entry.kind === 'unreadable') return entry;
-    const visited = [...ancestors, path.join(realpathSync(place), '/')];
-    const target = path.join(realpathSync(path.join(place, name)), '/');
+    const visited = [...ancestors, path.join(realpathSync(location), '/')];
+    const target = path.join(realpathSync(path.join(location, name)), '/');
     if (visited.some((each) => each.startsWith(target))) {
       return { kind: 'unreadable', name, reason: 'it links to a directory above itself' };
     }
-    return directoryAt(path.join(place, name), visited);
+    return directoryAt(path.join(location, name), visited);
   }
 
   return directory;

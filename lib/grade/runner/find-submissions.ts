@@ -7,12 +7,12 @@ import { enforce, LIMITS } from './limits';
 import { decodeText } from './read-notebook';
 import {
   isFromSolutions,
-  isOfFormat1,
+  isFromPrototype,
   NotAnExerciseError,
   stage,
   type Submission,
 } from './submission';
-import { type Allowance, isZip, withZip } from './zip';
+import { type UnpackBudget, isZip, withZip } from './zip';
 
 /** A file, zip or directory to grade. */
 export interface Place {
@@ -20,9 +20,13 @@ export interface Place {
   label: string;
 }
 
-/** What will be a row. */
+/**
+ * A notebook that is ready to be graded, or the reason why it can't be. Each becomes a row of the
+ * output.
+ */
 export type Found = { notebook: string; warning?: string } & (Submission | { error: string });
 
+/** A file or directory that gets no row, and is listed on standard error instead. */
 export interface LeftOut {
   label: string;
   reason: string;
@@ -33,13 +37,20 @@ export interface Findings {
   leftOut: LeftOut[];
 }
 
-/** Finds the notebooks in files, directories, zips and clones, and stages them in `scratch`. */
+/**
+ * Searches files, directories, zips and clones for notebooks, and copies each one's code into
+ * `scratch`. Returns what will get a row, and what was left out.
+ */
 export async function findSubmissions(places: Place[], scratch: string): Promise<Findings> {
   const search = new Search(scratch);
   for (const { path, label } of places) {
     const inOurSolutions = [path, dirname(path)].includes(join(LIBRARY_ROOT, 'solutions'));
     await search.visit(entryAt(path), {
       label,
+      /**
+       * Whether the entry is part of a copy of the course, where most files aren't meant to be
+       * graded.
+       */
       inCourse: false,
       inOurSolutions,
       depth: 0,
@@ -49,21 +60,27 @@ export async function findSubmissions(places: Place[], scratch: string): Promise
   return { found: search.found, leftOut: search.leftOut };
 }
 
-interface Position {
+/** Where the search found an entry, which affects how the entry is treated. */
+interface SearchContext {
   label: string;
   /** In a course, there are files and notebooks that aren't meant to be graded. */
   inCourse: boolean;
-  /** The user has asked for the solutions of the course that grades. */
+  /**
+   * Whether the user named this course's own solutions, which then get no warning about copying.
+   */
   inOurSolutions: boolean;
-  /** 0 for what the user has named, which is taken for a submission unless it's code. */
+  /**
+   * It is 0 for a path that the user named, which is treated as a submission unless it is source
+   * code.
+   */
   depth: number;
   zipDepth: number;
-  allowance?: Allowance;
+  budget?: UnpackBudget;
 }
 
-/** Browsers and editors add an ending. */
+/** Browsers and editors sometimes append `.txt` or `.json` to a notebook's name. */
 const NOTEBOOK = /\.ipynb(\.txt|\.json)?$/i;
-/** For these, the content decides. */
+/** A file with one of these names is treated as a notebook only if its content looks like one. */
 const MAYBE_NOTEBOOK = /\.ipynb|\.(txt|json)$|^[^.]+$/i;
 const COURSE_MATERIAL = /^(lib|data|\..*)$/;
 const CODE = /\.([cm]?[jt]s|sql)$/i;
@@ -82,40 +99,42 @@ class Search {
 
   constructor(private readonly scratch: string) {}
 
-  async visit(entry: Entry, at: Position): Promise<void> {
-    const reason = at.depth > 0 && (await whyLeftOut(entry));
-    if (reason) return this.leaveOut(at, reason);
+  async visit(entry: Entry, context: SearchContext): Promise<void> {
+    const reason = context.depth > 0 && (await reasonToLeaveOut(entry));
+    if (reason) return this.leaveOut(context, reason);
     try {
-      if (entry.kind === 'directory') await this.visitDirectory(entry, at);
+      if (entry.kind === 'directory') await this.visitDirectory(entry, context);
       else if (entry.kind === 'unreadable') throw new Error(entry.reason);
-      else if (isZip(entry.name)) await this.visitZip(entry, at);
-      else await this.visitFile(entry, at);
+      else if (isZip(entry.name)) await this.visitZip(entry, context);
+      else await this.visitFile(entry, context);
     } catch (error) {
       const { message } = error as Error;
-      if (deservesRow(entry, at, error)) this.found.push({ notebook: at.label, error: message });
-      else this.leaveOut(at, message);
+      if (getsErrorRow(entry, context, error))
+        this.found.push({ notebook: context.label, error: message });
+      else this.leaveOut(context, message);
     }
   }
 
-  private async visitDirectory(directory: Directory, at: Position): Promise<void> {
-    enforce('the nesting of its directories', at.depth, LIMITS.directoryDepth);
+  private async visitDirectory(directory: Directory, context: SearchContext): Promise<void> {
+    enforce('the nesting of its directories', context.depth, LIMITS.directoryDepth);
     const [foundBefore, leftOutBefore] = [this.found.length, this.leftOut.length];
     const entries = sortBy(directory.list(), 'name');
     const isClone = isCourse(entries);
-    // Any other directory in a course may be where a teacher keeps the submissions.
+    // Other directories in a clone don't count as the course, because a teacher may keep the
+    // submissions in one of them.
     const inCourse = isClone || ['exercises', 'notebooks'].includes(directory.name);
     const solutions =
-      at.inCourse && directory.name === 'solutions' ? await solutionsIn(entries) : [];
+      context.inCourse && directory.name === 'solutions' ? await solutionsIn(entries) : [];
     if (solutions.length > 0 && solutions.length === entries.length)
-      return this.leaveOut(at, SOLUTIONS);
+      return this.leaveOut(context, SOLUTIONS);
     for (const entry of entries) {
-      const label = at.label === '.' ? entry.name : `${at.label}/${entry.name}`;
-      const position = { ...at, label, inCourse, depth: at.depth + 1 };
+      const label = context.label === '.' ? entry.name : `${context.label}/${entry.name}`;
+      const childContext = { ...context, label, inCourse, depth: context.depth + 1 };
       const isLesson =
-        at.inCourse && directory.name === 'notebooks' && LESSONS.includes(entry.name);
+        context.inCourse && directory.name === 'notebooks' && LESSONS.includes(entry.name);
       if (isLesson || (isClone && COURSE_MATERIAL.test(entry.name))) continue;
-      if (solutions.includes(entry)) this.leaveOut(position, SOLUTIONS);
-      else await this.visit(entry, position);
+      if (solutions.includes(entry)) this.leaveOut(childContext, SOLUTIONS);
+      else await this.visit(entry, childContext);
     }
     if (this.found.length > foundBefore) return;
 
@@ -124,48 +143,51 @@ class Search {
     // Any other directory is listed unless it is part of a course, where directories without
     // exercises are normal, or the list already names something inside it.
     const hasListedContents = this.leftOut.length > leftOutBefore;
-    if (isClone || (!at.inCourse && !hasListedContents)) this.leaveOut(at, 'no exercise in it');
+    if (isClone || (!context.inCourse && !hasListedContents))
+      this.leaveOut(context, 'no exercise in it');
   }
 
-  private async visitZip(zip: FileEntry, at: Position): Promise<void> {
-    const zipDepth = at.zipDepth + 1;
+  private async visitZip(zip: FileEntry, context: SearchContext): Promise<void> {
+    const zipDepth = context.zipDepth + 1;
     enforce('the nesting of its zips', zipDepth, LIMITS.zipDepth);
-    const allowance = at.allowance ?? { bytes: LIMITS.unpackedBytes(zip.size) };
+    const budget = context.budget ?? { bytes: LIMITS.unpackedBytes(zip.size) };
     await zip.withPath((file) =>
-      withZip(file, allowance, (top) => this.visitDirectory(top, { ...at, zipDepth, allowance })),
+      withZip(file, budget, (top) => this.visitDirectory(top, { ...context, zipDepth, budget })),
     );
   }
 
-  private async visitFile(file: FileEntry, at: Position): Promise<void> {
+  private async visitFile(file: FileEntry, context: SearchContext): Promise<void> {
     const isCode = CODE.test(file.name);
-    if ((at.depth > 0 || isCode) && !(await isNotebook(file))) {
+    if ((context.depth > 0 || isCode) && !(await isNotebook(file))) {
       const reason = isCode ? 'code, which counts if a notebook imports it' : 'not a notebook';
-      if (!at.inCourse) this.leaveOut(at, reason);
+      if (!context.inCourse) this.leaveOut(context, reason);
       return;
     }
-    const submission = await stage(file, at.label, this.scratch);
-    // A solution has its exercise's file name and shows the grade, so it's easily handed in instead.
-    const wasAskedFor = at.depth === 0 || (at.depth === 1 && file.parent().name === 'solutions');
+    const submission = await stage(file, context.label, this.scratch);
+    // A solution has the same file name as its exercise, and it shows the grade, so students easily
+    // hand it in by mistake.
+    const wasAskedFor =
+      context.depth === 0 || (context.depth === 1 && file.parent().name === 'solutions');
     if (submission.isSolution && !wasAskedFor) {
       throw new Error("it's the course's solution. The notebook to hand in is in exercises/");
     }
-    const found: Found = { notebook: at.label, ...submission };
-    if (submission.hasSolutionCells && !at.inOurSolutions) {
+    const found: Found = { notebook: context.label, ...submission };
+    if (submission.hasSolutionCells && !context.inOurSolutions) {
       found.warning = "it has cells from the course's solution";
     }
     this.found.push(found);
   }
 
-  private leaveOut({ label }: Position, reason: string): void {
+  private leaveOut({ label }: SearchContext, reason: string): void {
     this.leftOut.push({ label, reason });
   }
 }
 
-async function whyLeftOut(entry: Entry): Promise<string | undefined> {
+async function reasonToLeaveOut(entry: Entry): Promise<string | undefined> {
   const rule = LEFT_OUT_BY_NAME.find(([pattern]) => pattern.test(entry.name));
   if (rule) return rule[1];
   if (!entry.name.includes('.kept-')) return undefined;
-  return entry.kind === 'file' && (await isOfFormat1(entry))
+  return entry.kind === 'file' && (await isFromPrototype(entry))
     ? 'kept from the first release: npm run legacy -- grade FILE'
     : 'a copy that reset or update has kept';
 }
@@ -184,13 +206,19 @@ async function isNotebook({ name, size, read }: FileEntry): Promise<boolean> {
   return decodeText(await read()).includes('"cell_type"');
 }
 
-/** Whether something that can't be graded was probably meant to be. */
-function deservesRow({ kind, name }: Entry, at: Position, error: unknown): boolean {
-  if (at.inCourse && error instanceof NotAnExerciseError) return false;
-  return at.depth === 0 || kind !== 'unreadable' || NOTEBOOK.test(name) || isZip(name);
+/**
+ * Returns whether an entry that can't be graded was probably meant as a submission, and so gets a
+ * row.
+ */
+function getsErrorRow({ kind, name }: Entry, context: SearchContext, error: unknown): boolean {
+  if (context.inCourse && error instanceof NotAnExerciseError) return false;
+  return context.depth === 0 || kind !== 'unreadable' || NOTEBOOK.test(name) || isZip(name);
 }
 
-/** Any part may have been withheld or deleted, so two of them are enough. */
+/**
+ * Recognises a copy of the course by any two of its directories, because the others may have been
+ * withheld or deleted.
+ */
 function isCourse(entries: Entry[]): boolean {
   const parts = ['exercises', 'solutions', 'notebooks', 'lib'];
   return entries.filter(({ name }) => parts.includes(name)).length >= 2;

@@ -3,17 +3,20 @@ import { availableParallelism, totalmem } from 'node:os';
 import type { Found } from './find-submissions';
 import { type NotebookGrade, gradeSubmission, preparePostgres } from './notebook';
 
-/** A line of `--json`. */
+/** The result for one notebook, which `--json` prints as one line. */
 export type Row = { notebook: string; warning?: string } & (NotebookGrade | { error: string });
 
 export interface Listeners<Result> {
-  /** Called as soon as a result is there. */
+  /** Is called as soon as each task has finished, in any order. */
   onProgress(result: Result): void;
-  /** Called in the order of the input. */
+  /** Is called with each result in the order of the input. */
   onResult(result: Result): void;
 }
 
-/** Grades `jobs` notebooks at a time. Whatever goes wrong with one becomes its row. */
+/**
+ * Grades `jobs` notebooks at a time, and passes each row to the listeners. If a notebook can't be
+ * graded, its row holds the error and the others are still graded.
+ */
 export function gradeClass(found: Found[], jobs: number, listeners: Listeners<Row>): Promise<void> {
   const prepare = once(preparePostgres);
   const tasks = found.map((each) => async (): Promise<Row> => {
@@ -31,13 +34,19 @@ export function gradeClass(found: Found[], jobs: number, listeners: Listeners<Ro
   return runInOrder(tasks, jobs, listeners);
 }
 
-/** One for each core, as long as each has half a gigabyte. */
+/**
+ * Returns how many notebooks to grade at once: one for each core, as long as each gets 512 MB of
+ * memory.
+ */
 export function defaultJobs(): number {
   const memory = Math.min(totalmem(), process.constrainedMemory() || Infinity);
   return Math.max(1, Math.min(availableParallelism(), Math.floor(memory / 2 ** 29)));
 }
 
-/** A slow task holds back the results after it, but not their work. */
+/**
+ * Runs `jobs` tasks at a time, and reports their results in the order of the input. A slow task
+ * delays the reporting of later results, but the later tasks still run.
+ */
 export async function runInOrder<Result>(
   tasks: (() => Promise<Result>)[],
   jobs: number,

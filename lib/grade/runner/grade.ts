@@ -4,13 +4,19 @@ import { findWorkingCopy } from '../../root';
 import { type Shown, stack } from '../../show/shown';
 import { EXERCISES } from './cells';
 
+/** The reminder that the grade command prints when learners grade their own exercises. */
 export const SAVE_FIRST =
   'A grade is based on the saved file, so it ignores any changes that you have not saved. In JupyterLab, choose File > Save All, and then grade the exercise again.';
 
-/** How often a grade is computed at most, if the exercise keeps being saved in the meantime. */
+/** An exercise that is saved during its grade is graded again, up to this many times in total. */
 const MAX_ATTEMPTS = 3;
 
-/** Grades your notebook of an exercise, as it was last saved. */
+/**
+ * Grades your notebook for an exercise, as you last saved it, and returns a table of the points for
+ * each question.
+ *
+ * @param exercise the exercise's number, such as `'1'`
+ */
 export async function grade(exercise: string): Promise<Shown> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   // These modules are loaded here, because lessons don't need them.

@@ -8,14 +8,14 @@ import type { CellOutcome, Judgement } from './protocol';
 import { supervise } from './supervise';
 
 /**
- * Runs cells in a process of their own, and judges the answers there. When a cell or a check ends
- * the process, or doesn't end itself, everything else runs again without it.
+ * Runs cells in a separate process, and judges the answers there. If a cell or a check crashes the
+ * process or hangs, everything else is run again without it.
  *
- * @param notebook a string stands for a code cell
- * @param directory where the cells' relative imports start
+ * @param notebook the cells, where a string stands for a code cell
+ * @param directory the directory against which the cells' relative imports are resolved
  * @param limitMs how long a cell or a check may take
  * @returns a verdict for each question's id
- * @throws if no verdicts could be reached
+ * @throws if the notebook as a whole can't be graded
  */
 export async function judgeCells(
   notebook: (Cell | string)[],
@@ -67,17 +67,19 @@ export async function judgeCells(
   );
 }
 
+/** A verdict, together with where in the notebook it came from. */
 export interface Explained extends Pick<Verdict, 'result' | 'message'> {
-  /** The cell that counted. The notebook's first cell is 1, and cells of all types count. */
+  /** The number of the cell that was graded. Cells of all types are counted, starting from 1. */
   cell?: number;
-  /** Why what counted may not be what the learner meant. */
+  /** A warning that the graded cell may not be the one that the learner intended. */
   note?: string;
 }
 
 /**
- * Adds what a check can't know: which cell counted, and which error came first.
+ * Returns a verdict with the details that a check can't know: which cell was graded, and which
+ * error in the notebook caused a failure.
  *
- * @param outcomes by the cell's index; cells that weren't compiled have none
+ * @param outcomes indexed like `cells`, with gaps for the cells that weren't compiled
  */
 export function explain(
   { id, answer }: Question,
@@ -101,19 +103,19 @@ export function explain(
   const intended = last ?? all.findLast((cell) => checks(cell, id));
   if (result === 'not attempted' && intended?.error && intended !== lastThatRan) {
     result = 'failed';
-    message = firstCause(intended, all);
+    message = describeRootCause(intended, all);
     counted = intended;
   } else if (result === 'not attempted' && !counted) {
     message = `No code cell defines \`${answer}\`, which is the name that this answer must have.`;
   } else if (result === 'failed') {
-    const origin = originOfMissingName(message, all);
+    const origin = cellThatShouldDefine(message, all);
     if (origin)
-      message = `${firstCause(origin, all)} As a result, your answer failed its check. ${message}`;
+      message = `${describeRootCause(origin, all)} As a result, your answer failed its check. ${message}`;
   }
 
   if (last?.error && last !== counted && last !== lastThatRan) {
     notes.push(
-      `The definition of \`${answer}\` in cell ${last.number} was not graded, because it has an error. ${firstCause(last, all)}`,
+      `The definition of \`${answer}\` in cell ${last.number} was not graded, because it has an error. ${describeRootCause(last, all)}`,
     );
   } else if (definitions.length > 1 && counted === last) {
     const numbers = new Intl.ListFormat('en-GB').format(
@@ -129,7 +131,7 @@ export function explain(
         `Cell ${inline.index + 1} passes a different value to \`check\`, but the grade is based on \`${answer}\`.`,
       );
     }
-    // `npm run update` puts a changed stub above the answer, as text. That one is no mistake.
+    // `npm run update` puts a changed stub above the answer as a text cell, which isn't a mistake.
     const isQuotedStub = ({ source }: Cell): boolean => !!last && source.includes('notAttempted(');
     const text = declaring.findLast((cell) => cell.type !== 'code' && !isQuotedStub(cell));
     if (text) {
@@ -153,11 +155,14 @@ interface RunCell extends Cell, Partial<CellOutcome> {
   number: number;
 }
 
-/** Follows "Cannot find name" up to the cell that should have defined the name. */
-function firstCause(cell: RunCell, all: RunCell[]): string {
+/**
+ * Describes a cell's error. If a name was missing, it describes the failure of the earlier cell
+ * that should have defined that name instead.
+ */
+function describeRootCause(cell: RunCell, all: RunCell[]): string {
   const error = cell.error!;
-  const origin = originOfMissingName(error, all.slice(0, cell.number - 1));
-  if (origin) return firstCause(origin, all);
+  const origin = cellThatShouldDefine(error, all.slice(0, cell.number - 1));
+  if (origin) return describeRootCause(origin, all);
 
   const start = truncate(withoutComments(cell.source).trim().split('\n')[0], {
     length: 40,
@@ -170,13 +175,16 @@ function firstCause(cell: RunCell, all: RunCell[]): string {
   return `${cause} The grade runs the cells from top to bottom, so move cell ${later.number}, which defines \`${name}\`, above cell ${cell.number}.`;
 }
 
-function originOfMissingName(error: string, cells: RunCell[]): RunCell | undefined {
+/**
+ * If an error is about a missing name, returns the failed cell that should have defined the name.
+ */
+function cellThatShouldDefine(error: string, cells: RunCell[]): RunCell | undefined {
   const name = missingName(error);
   if (!name) return undefined;
   const failures = cells.filter((cell) => cell.error);
   return (
     failures.findLast((cell) => cell.declared?.includes(name) ?? declares(cell, name)) ??
-    // An import with a syntax error, or one that misspells this very name.
+    // Otherwise, the cause may be an import that has a syntax error or that misspells this name.
     failures.find(
       ({ source, error: own }) =>
         /\bimport\b/.test(source) && wordsOf(`${source} ${own}`).has(name),

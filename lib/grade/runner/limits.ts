@@ -1,10 +1,19 @@
 const MB = 2 ** 20;
 
-/** Far above real use. exercises/README.md lists them; a cell's time limit is in the manifest. */
+/**
+ * The grader's limits, which are far above what real notebooks need. exercises/README.md lists
+ * them. The time limit for a cell depends on the exercise, so it is in the manifest.
+ */
 export const LIMITS = {
-  /** A notebook with its outputs; also the files that it imports, together. */
+  /**
+   * Applies to a notebook with its outputs, and separately to the total of the files that it
+   * imports.
+   */
   fileBytes: 50 * MB,
-  /** Parsed, an empty object takes twenty times the memory of its text. */
+  /**
+   * The size alone doesn't limit memory, because a parsed `{}` takes twenty times the space of its
+   * text.
+   */
   jsonObjects: 1_000_000,
   cells: 1_000,
   codeBytes: 1 * MB,
@@ -13,19 +22,20 @@ export const LIMITS = {
   zipDepth: 3,
   zipEntries: 200_000,
   innerZipBytes: 1_024 * MB,
-  /** For a zip of this size and all zips within it. */
+  /** Returns the limit for the contents of a zip of this size, including any zips inside it. */
   unpackedBytes: (zipBytes: number): number => 2_048 * MB + 10 * zipBytes,
   heapMegabytes: 512,
-  /** With buffers, the type checker and servers. */
+  /** Includes buffers and child processes, such as the type checker and servers. */
   memoryBytes: 2_048 * MB,
-  /** Each cell that hangs or crashes costs a restart. */
+  /** The notebook's process is restarted once for each cell or check that hangs or crashes. */
   restarts: 20,
   notebookMs: 15 * 60_000,
   compileMs: 60_000,
-  /** How much longer than its limit a cell may take on a busy machine. */
+  /** How long a cell may wait for a core on a busy machine, in addition to its own time limit. */
   waitForCoreMs: 10 * 60_000,
 };
 
+/** Formats a size in whole megabytes, rounded up, such as `50 MB`. */
 export const megabytes = (bytes: number): string => `${count(Math.ceil(bytes / MB))} MB`;
 
 const count = (value: number): string => value.toLocaleString('en-GB');

@@ -9,11 +9,16 @@ interface Tally {
   passed: number;
 }
 
-/** Counts the results of a class, question by question. */
+/**
+ * Counts a class's results for each question, to find the questions that were missed most often.
+ */
 export class MostMissed {
   private readonly tallies = new Map<string, Tally>();
 
-  /** Untouched exercises don't count: every clone has those that haven't been set yet. */
+  /**
+   * Counts the results of a grade. An untouched exercise is ignored, because every clone also
+   * contains the exercises that the teacher hasn't set yet.
+   */
   add(grade: NotebookGrade): void {
     if (!isAttempted(grade)) return;
     for (const { id, title, result } of grade.questions) {
@@ -28,6 +33,9 @@ export class MostMissed {
     }
   }
 
+  /**
+   * Returns up to `count` questions, beginning with the one that was failed or skipped most often.
+   */
   top(count: number): Tally[] {
     const misses = (tally: Tally): number => tally.failed + tally['not attempted'];
     const missed = [...this.tallies.values()].filter((tally) => misses(tally) > 0);

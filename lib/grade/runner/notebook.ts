@@ -12,12 +12,15 @@ import { cellsOf, stage, type Submission } from './submission';
 /** The grade of a saved notebook, in which every score has an explanation. */
 export type NotebookGrade = Grade<Explained>;
 
-/** @throws why the notebook can't be graded */
+/** Returns the grade of a saved notebook, or rejects with the reason why it can't be graded. */
 export function gradeNotebook(file: string): Promise<NotebookGrade> {
   return gradeUnlessAborted(file);
 }
 
-/** Separate from `gradeNotebook`, to which `map` would pass an index as the signal. */
+/**
+ * Works like `gradeNotebook`, but stops when the signal is aborted. It is a separate function
+ * because `files.map(gradeNotebook)` would pass an index as the signal.
+ */
 export async function gradeUnlessAborted(
   file: string,
   signal?: AbortSignal,
@@ -31,11 +34,12 @@ export async function gradeUnlessAborted(
 }
 
 interface GradingOptions {
-  /** Is awaited before any time limit starts, if an answer needs PostgreSQL. */
+  /** Installs PostgreSQL if an answer needs it. It finishes before any time limit starts. */
   prepare?: () => Promise<void>;
   signal?: AbortSignal;
 }
 
+/** Returns the grade of a staged notebook, or rejects with the reason why it can't be graded. */
 export async function gradeSubmission(
   submission: Submission,
   { prepare = preparePostgres, signal }: GradingOptions,
@@ -43,7 +47,8 @@ export async function gradeSubmission(
   const { exercises, directory } = submission;
   const cells = await cellsOf(submission);
   const asked = exercises.flatMap(questionsOf);
-  // Every clone has all four exercises. One that's untouched mustn't cost a download and a server.
+  // Every clone contains all four exercises, so an untouched exercise is graded without running it,
+  // which avoids downloading and starting a server for nothing.
   if (asked.every((question) => isBlank(cells, question))) return blankGrade(asked, cells);
   if (exercises.some(({ number }) => number === EXERCISE_ON_POSTGRES)) await prepare();
   const limitMs = Math.max(...exercises.map(({ timeLimitSeconds }) => timeLimitSeconds)) * 1_000;
@@ -51,11 +56,13 @@ export async function gradeSubmission(
   return scoreQuestions(asked, ({ id }) => verdicts[id]);
 }
 
+/** Installs PostgreSQL if it is missing, and throws if that fails. */
 export async function preparePostgres(): Promise<void> {
   const [problem] = await preparePrograms(['postgres']);
   if (problem) throw new Error(problem);
 }
 
+/** Returns the source of each code cell in a notebook's JSON text. */
 export function codeCells(text: string): string[] {
   const { cells } = parseNotebook(text);
   return cells.filter(({ cell_type }) => cell_type === 'code').map(sourceOf);

@@ -15,19 +15,21 @@ import type { CellOutcome, Job, Judgement, Message, Step } from './protocol';
 
 const MAX_MESSAGE_LENGTH = 2_000;
 
-// The process ends before inlining pays for its compiling, which takes a core from other notebooks.
-// It's set here, since Node wouldn't start with a flag that a later V8 has dropped.
+// This process is too short-lived to benefit from inlining, and the extra compilation takes a core
+// away from other notebooks. The flag is set here instead of on the command line, because Node
+// refuses to start with a flag that its version of V8 has dropped.
 setFlagsFromString('--no-turbo-inlining');
 
-// A kernel has no `process.send`, and goes on after these errors.
+// Cells should behave as they do in a kernel, which has no `process.send` and which keeps running
+// after an uncaught error.
 const sendToGrader = process.send!.bind(process);
 delete process.send;
 process.on('unhandledRejection', () => {});
 process.on('uncaughtException', () => {});
 
 let currentStep: Step = { phase: 'start' };
-/** What the cells have last passed to `check`, by the question's id. */
-const checked = new Map<string, { index: number; answer: unknown }>();
+/** The value that a cell last passed to `check`, and that cell's index, by the question's id. */
+const checkedValues = new Map<string, { index: number; answer: unknown }>();
 
 process.on('message', (job: Job) => {
   void runJob(job).then(
@@ -45,34 +47,40 @@ async function runJob(job: Job): Promise<void> {
   const compiled = await compile(job);
   attributeTimers();
   for (const [index, cell] of compiled) {
-    await begin({ phase: 'run', index });
+    await beginStep({ phase: 'run', index });
     await send({ type: 'cell', index, outcome: await run(notebook, cell) });
   }
   for (const question of questions.filter(({ id }) => job.questions.includes(id))) {
-    await begin({ phase: 'judge', id: question.id });
+    await beginStep({ phase: 'judge', id: question.id });
     const judgement = await judgeAnswer(question, notebook.names[question.answer]);
     await send({ type: 'judgement', id: question.id, judgement });
   }
 }
 
-/** Notes what `check` is given. `grade` does nothing, since a notebook that grades itself would never end. */
+/**
+ * Returns the library that the cells import. Its `check` also records the value that it is given,
+ * and its `grade` does nothing, because a notebook that graded itself would never finish.
+ */
 function libraryFor(directory: string): object {
   return {
     ...createRequire(path.join(directory, 'cell.js'))('../lib'),
     grade: async (): Promise<Shown> => new Shown('', ''),
     async check(id: string, answer: unknown): Promise<Shown> {
-      if (currentStep.phase === 'run') checked.set(id, { index: currentStep.index, answer });
+      if (currentStep.phase === 'run') checkedValues.set(id, { index: currentStep.index, answer });
       return check(id, answer);
     },
   };
 }
 
-/** A cell with a syntax or type error doesn't run, as in a notebook. */
+/**
+ * Returns the compiled cells by their index. As in a notebook, a cell with a syntax or type error
+ * is left out.
+ */
 async function compile({ directory, cells }: Job): Promise<Map<number, CompiledCell>> {
   const compiled = new Map<number, CompiledCell>();
   const types = new Types(directory);
   for (const { index, source } of cells) {
-    await begin({ phase: 'compile', index });
+    await beginStep({ phase: 'compile', index });
     let cell: CompiledCell;
     try {
       cell = compileCell(source);
@@ -104,15 +112,19 @@ async function judgeAnswer(question: Question, answer: unknown): Promise<Judgeme
     message: shorten(message),
   });
   const verdict = plain(await judge(question, answer ?? notAttempted()));
-  const inline = checked.get(question.id);
+  const inline = checkedValues.get(question.id);
   if (!inline || Object.is(inline.answer, answer)) return verdict;
-  // Some type their answer straight into the check.
+  // Some learners type their answer straight into the call to `check`. That value is graded if the
+  // answer's own variable is still blank.
   const counted = verdict.result === 'not attempted';
   const final = counted ? plain(await judge(question, inline.answer)) : verdict;
   return { ...final, inline: { index: inline.index, counted } };
 }
 
-/** Otherwise a timer that hangs or exits would be blamed on whatever step it interrupts. */
+/**
+ * Tells the grader which step created a timer whenever the timer's callback runs. Otherwise, a
+ * callback that hangs or exits would be blamed on the step that it happens to interrupt.
+ */
 function attributeTimers(): void {
   const attributed = <Timer extends typeof setInterval>(timer: Timer): Timer =>
     new Proxy(timer, {
@@ -124,7 +136,7 @@ function attributeTimers(): void {
           try {
             callback.apply(this, values);
           } finally {
-            // After the promises that the callback has resolved.
+            // The timer stays responsible until the promises that it resolved have been handled.
             if (interrupts) void setImmediate().then(() => send({ type: 'timer' }));
           }
         }
@@ -135,8 +147,9 @@ function attributeTimers(): void {
   globalThis.setInterval = attributed(setInterval);
 }
 
-async function begin(step: Step): Promise<void> {
-  await setImmediate(); // promises that the last step didn't await still belong to it
+async function beginStep(step: Step): Promise<void> {
+  // Promises that the previous step didn't await are handled first, so that they count as its work.
+  await setImmediate();
   currentStep = step;
   await send({ type: 'step', step });
 }

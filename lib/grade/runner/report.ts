@@ -71,7 +71,10 @@ function duration(ms: number): string {
   return format.format(Math.floor(ms / 1_000 / seconds));
 }
 
-/** An answer that is missing or misplaced also shows that the learner has worked on the exercise. */
+/**
+ * Returns whether the learner has worked on the exercise. An answer that has been deleted or
+ * misplaced counts as work too.
+ */
 export function isAttempted({ questions }: NotebookGrade): boolean {
   return questions.some(({ result, cell, note }) => result !== 'not attempted' || !cell || note);
 }

@@ -2,7 +2,10 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-/** Calls `use` with a new directory, which is deleted afterwards or when the process exits. */
+/**
+ * Calls `use` with a new temporary directory, and returns its result. The directory is deleted
+ * afterwards, or when the process exits.
+ */
 export async function withScratch<T>(use: (scratch: string) => Promise<T>): Promise<T> {
   const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), 'lease-lab-grade-')));
   const remove = (): void => removeDirectory(scratch);
@@ -19,7 +22,8 @@ function removeDirectory(directory: string): void {
   try {
     rmSync(directory, { recursive: true, force: true });
   } catch {
-    // After Ctrl-C, a write may have been under way. Node's own retries don't list the files again.
+    // After Ctrl-C, a pending write can add a file during the removal. Node's own retries don't list
+    // the directory again, so a second call is needed.
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
   }
 }

@@ -16,15 +16,19 @@ import {
 } from './read-notebook';
 import { createWorkspace, withCourseImport } from './workspace';
 
-/** A notebook that's ready to be graded. Its cells wait on disk, so a class of any size fits in memory. */
+/**
+ * A notebook that is ready to be graded. Its cells are kept on disk, so memory use doesn't grow
+ * with the class.
+ */
 export interface Submission {
   exercises: ManifestEntry[];
-  /** Where its relative imports start. */
+  /** The directory against which the notebook's relative imports are resolved. */
   directory: string;
   isSolution: boolean;
   hasSolutionCells: boolean;
 }
 
+/** Thrown for a valid notebook that answers none of the course's exercises. */
 export class NotAnExerciseError extends Error {
   constructor() {
     super("it isn't an exercise of this course");
@@ -32,10 +36,11 @@ export class NotAnExerciseError extends Error {
 }
 
 /**
- * Copies a notebook's cells, and the files that they import, into the scratch directory.
+ * Copies a notebook's cells, and the files that they import, into the scratch directory, and
+ * returns the submission.
  *
- * @param label the notebook's path, for messages
- * @throws why the notebook can't be graded
+ * @param label the notebook's path, as messages should show it
+ * @throws an error whose message continues the sentence "The file can't be graded: …"
  */
 export async function stage(file: FileEntry, label: string, scratch: string): Promise<Submission> {
   const notebook = await readNotebook(file);
@@ -64,16 +69,21 @@ export async function stage(file: FileEntry, label: string, scratch: string): Pr
   };
 }
 
+/** Reads back the cells that `stage` has saved. */
 export async function cellsOf({ directory }: Submission): Promise<Cell[]> {
   return JSON.parse(await readFile(path.join(directory, CELLS_FILE), 'utf8'));
 }
 
-export function isOfFormat1(file: FileEntry): Promise<boolean> {
+/** Returns whether a file is a readable notebook in the prototype's format, which is format 1. */
+export function isFromPrototype(file: FileEntry): Promise<boolean> {
   return readNotebook(file)
     .then((notebook) => formatOf(notebook) === 1)
     .catch(() => false);
 }
 
+/**
+ * Returns whether a file is a readable notebook that contains cells from the course's solutions.
+ */
 export function isFromSolutions(file: FileEntry): Promise<boolean> {
   return readNotebook(file)
     .then(hasSolutionCells)
@@ -107,7 +117,10 @@ function bracketDepth(source: string): number {
   return deepest;
 }
 
-/** An upper bound: brackets in strings count too. */
+/**
+ * Returns an upper bound on the number of objects and arrays, because it counts brackets in strings
+ * too.
+ */
 function countObjects(json: Buffer): number {
   const [brace, bracket] = Buffer.from('{[');
   return json.reduce((sum, byte) => (byte === brace || byte === bracket ? sum + 1 : sum), 0);
@@ -120,9 +133,13 @@ function legacyAdvice(label: string): string {
   return `${cause}. Grade it with: npm run legacy -- grade ${argument}`;
 }
 
-// Tells the course's solutions from a student's work. Names can't: students call theirs "solution" too.
+// The course's solutions are recognised by their cells, because students also give their own files
+// names such as "solution".
 
-/** Whether it's one of the course's solutions, rather than an exercise with cells pasted from one. */
+/**
+ * Returns whether a notebook is one of the course's solutions, as opposed to an exercise with
+ * pasted cells.
+ */
 function isSolution(notebook: Notebook): boolean {
   return hasSolutionCells(notebook) && /^# Solution \d+ · /.test(sourceOf(notebook.cells[0]));
 }
@@ -133,14 +150,19 @@ function hasSolutionCells({ cells }: Notebook): boolean {
   );
 }
 
-/** What's left of formats 3 and 2 when an editor drops the metadata. */
+/**
+ * Identifies a solution of format 3 or 2 by its introduction, in case an editor has dropped the
+ * metadata.
+ */
 const SOLUTION_TEXT = /^(Each answer is folded below its question|> \*\*This is the solution\.)/m;
 
 function isModelAnswer(cell: NotebookCell): boolean {
   return cell.cell_type === 'code' && has(cell, 'metadata.lease_lab.stub');
 }
 
-/** The cells that grade have the same tag, but give nothing away. */
+/**
+ * The heading of a solution's grade has the same tag as its explanations, but it reveals no answer.
+ */
 function isExplanation(cell: NotebookCell): boolean {
   const isTagged = [cell.metadata?.tags].flat().includes('solution-only');
   return isTagged && cell.cell_type === 'markdown' && !sourceOf(cell).startsWith('## Your grade');

@@ -7,26 +7,29 @@ import { LIMITS } from './limits';
 import type { Job, Message, Step } from './protocol';
 import { chargedMs, SAMPLE_EVERY_MS, usageOf } from './usage';
 
-/** The step at which a process was lost. */
+/** The step during which a notebook's process crashed, or was ended for exceeding a limit. */
 export interface Crash {
   step: Step;
-  /** Continues the sentence "It …". */
+  /** Continues the sentence "The cell …" or "Your code …". */
   cause: string;
 }
 
 export interface TimeBudget {
   stepMs: number;
-  /** For the whole notebook. It's counted down across restarts. */
+  /**
+   * The time that is left for the whole notebook. `supervise` reduces it, so it carries over to a
+   * restart.
+   */
   remainingMs: number;
   /** Ends the job early. */
   signal?: AbortSignal;
 }
 
 /**
- * Runs a job in a process of its own, within the limits of time and memory.
+ * Runs a job in a separate process, and enforces the limits on time and memory.
  *
- * @returns nothing if the job was completed
- * @throws if it wasn't, and no single step is to blame
+ * @returns the crash if one step is to blame, or `undefined` if the job was completed
+ * @throws if the job failed and no single step is to blame
  */
 export async function supervise(
   job: Job,
@@ -61,7 +64,7 @@ export async function supervise(
         else crash(signal === 'SIGABRT' ? OUT_OF_MEMORY : 'ended the grading process');
       });
 
-      // Time is counted in samples, so a machine that was asleep costs nothing.
+      // Time is counted in samples instead of by the clock, so it stops while the machine is asleep.
       sampler = setInterval(() => {
         const before = usage;
         usage = usageOf(child.pid!);
@@ -83,7 +86,7 @@ export async function supervise(
     clearInterval(sampler);
     child.removeAllListeners('message');
     child.stdin?.destroy();
-    // Its memory is free before the next notebook starts.
+    // Waiting for the exit ensures that the memory has been freed before the next notebook starts.
     if (child.pid && child.kill('SIGKILL')) await once(child, 'exit');
   }
 }
@@ -94,34 +97,40 @@ const TOO_BUSY = 'this machine is too busy. Grade it again';
 const TOO_LONG = `it runs for more than ${LIMITS.notebookMs / 60_000} minutes`;
 
 /**
- * Only the grader holds the standard input open. When it lets go, or is killed, the waiting shell
- * kills the process group: the notebook, even in an endless loop, and the programs that it started.
+ * Starts the notebook's process together with a background shell that waits for the standard input
+ * to close. Only the grader holds that pipe open, so it closes when the grader has finished or is
+ * killed. The shell then kills the whole process group, which ends the notebook, even in an endless
+ * loop, and the programs that it started.
  */
-const GUARDED = `
+const WATCHDOG_SCRIPT = `
 ulimit -c 0
 exec 4<&0 </dev/null
 (read -r _ <&4; kill -s KILL 0) 3<&- &
 exec "$@" 4<&-`;
 
-const isKnown = (flag: string): boolean => process.allowedNodeEnvironmentFlags.has(flag);
+const nodeSupports = (flag: string): boolean => process.allowedNodeEnvironmentFlags.has(flag);
 
-/** A guard against accidents, such as a cell that overwrites a file. It's no sandbox. */
+/**
+ * These flags guard against accidents, such as a cell that overwrites a file. They are not a
+ * sandbox.
+ */
 const NODE_FLAGS = [
-  isKnown('--permission') ? '--permission' : '--experimental-permission',
+  nodeSupports('--permission') ? '--permission' : '--experimental-permission',
   '--allow-fs-read=*',
-  '--allow-addons', // the compiler
-  '--allow-child-process', // the type checker; PostgreSQL and pods
-  ...['--allow-net'].filter(isKnown),
+  '--allow-addons', // The compiler is a native addon.
+  '--allow-child-process', // The type checker, PostgreSQL and pods are child processes.
+  ...['--allow-net'].filter(nodeSupports),
   `--max-old-space-size=${LIMITS.heapMegabytes}`,
   '--no-warnings',
 ];
 
 function start(directory: string): ChildProcess {
   const main = path.join(__dirname, 'process-main.js');
-  return spawn('sh', ['-c', GUARDED, 'sh', process.execPath, ...NODE_FLAGS, main], {
+  return spawn('sh', ['-c', WATCHDOG_SCRIPT, 'sh', process.execPath, ...NODE_FLAGS, main], {
     cwd: directory,
     detached: true,
-    // No download falls into a time limit, and checks leave the timing to us.
+    // Downloads are disabled because they would count towards a time limit. The checks' own
+    // deadlines are disabled because `supervise` enforces them, allowing for a busy machine.
     env: { ...process.env, LEASE_LAB_OFFLINE: '1', LEASE_LAB_UNTIMED: '1' },
     stdio: ['pipe', 'ignore', 'ignore', 'ipc'],
   });

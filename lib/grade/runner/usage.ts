@@ -2,16 +2,18 @@ import sumBy from 'lodash/sumBy';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** What a process and its descendants use. */
+/** The resources that a process and its descendants are using. */
 export interface Usage {
   cpuMs: number;
   memoryBytes: number;
-  /** It's running, or would be if it had a core or the disk. */
+  /** Whether any of the processes is running, or is waiting only for a core or for the disk. */
   isRunnable: boolean;
 }
 
 interface Process extends Omit<Usage, 'isRunnable'> {
-  /** As `ps` shows it. */
+  /**
+   * The letter that `ps` shows: R is runnable, D and U are waiting for the disk, and T is stopped.
+   */
   state: string;
   pid: number;
   parent: number;
@@ -19,27 +21,30 @@ interface Process extends Omit<Usage, 'isRunnable'> {
 
 export const SAMPLE_EVERY_MS = 250;
 
+/** Returns the total usage of a process and all of its descendants. */
 export function usageOf(pid: number, all: Process[] = recentProcesses()): Usage {
   const tree = all.filter((each) => each.pid === pid);
   for (const member of tree) tree.push(...all.filter(({ parent }) => parent === member.pid));
   return {
     cpuMs: sumBy(tree, 'cpuMs'),
     memoryBytes: sumBy(tree, 'memoryBytes'),
-    // A pod is stopped by the notebook, but the notebook only from outside.
+    // A stopped pod was frozen by the notebook, so that time counts. If the notebook's own process
+    // is stopped, something outside has suspended it, which is treated like waiting for a core.
     isRunnable: tree.some(({ state }) => 'RDU'.includes(state)) || tree[0]?.state === 'T',
   };
 }
 
 /**
- * How much of the time between two samples counts towards a time limit. Computing counts, and so
- * does waiting for a promise or a timer. Waiting for a core doesn't: that isn't the learner's doing.
+ * Returns how much of the time between two samples counts towards a time limit. Computing counts,
+ * and so does waiting for a promise or a timer. Waiting for a core doesn't count, because the
+ * learner's code isn't the cause.
  */
 export function chargedMs(before: Usage, now: Usage): number {
   if (!now.isRunnable) return SAMPLE_EVERY_MS;
   return Math.min(Math.max(now.cpuMs - before.cpuMs, 0), SAMPLE_EVERY_MS);
 }
 
-/** For systems without /proc, such as macOS. */
+/** Lists all processes by running `ps`, for systems without /proc, such as macOS. */
 export function processesByPs(): Process[] {
   const columns = ['pid', 'ppid', 'state', 'time', 'rss'].flatMap((name) => ['-o', `${name}=`]);
   const { stdout } = spawnSync('ps', ['-A', ...columns], { encoding: 'utf8' });
@@ -56,14 +61,15 @@ export function processesByPs(): Process[] {
   });
 }
 
-/** Small containers have no `ps`. */
+/** Lists all processes by reading /proc, because small Linux containers have no `ps`. */
 function processesByProc(): Process[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .flatMap((pid) => {
       const stat = readProc(`${pid}/stat`);
       if (!stat) return [];
-      // The fields of proc(5) after the name. The times include ended children, in ticks of 10 ms.
+      // These are the fields that follow the command's name in proc(5). The four CPU times include
+      // children that have exited, and are measured in ticks of 10 ms.
       const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
       return {
         pid: Number(pid),
@@ -81,13 +87,16 @@ function readProc(file: string): string {
   try {
     return readFileSync(`/proc/${file}`, 'utf8');
   } catch {
-    return ''; // the process has just ended
+    return ''; // The process has exited since it was listed.
   }
 }
 
 let latest = { atMs: -Infinity, processes: [] as Process[] };
 
-/** One listing serves all notebooks that are being graded. */
+/**
+ * Returns a briefly cached list of processes, so that one listing serves all notebooks that are
+ * being graded.
+ */
 function recentProcesses(): Process[] {
   if (performance.now() - latest.atMs > SAMPLE_EVERY_MS / 5) {
     const processes = process.platform === 'linux' ? processesByProc() : processesByPs();

@@ -5,13 +5,13 @@ import type { Directory, Entry, FileEntry } from './entries';
 import { enforce, LIMITS, megabytes } from './limits';
 import { decodeText } from './read-notebook';
 
-/** The directory of the course. */
-
 /**
- * Lays out a small course: this library, and the learner's own files that the code names. So
- * `./helper` is the learner's, and `../lib` is ours, even where a clone has changed its own.
+ * Creates a minimal copy of the course for one notebook, with links to the grader's library and
+ * copies of the learner's files that the code mentions. As a result, `./helper` is the learner's
+ * file, but `../lib` is the grader's library, even if the learner has changed the library in their
+ * clone.
  *
- * @returns the directory that stands for the notebook's
+ * @returns the directory in which the notebook should run
  */
 export async function createWorkspace(
   scratch: string,
@@ -20,16 +20,19 @@ export async function createWorkspace(
 ): Promise<string> {
   const workspace = await mkdtemp(path.join(scratch, 'notebook-'));
   await mkdir(path.join(workspace, 'exercises'));
-  for (const [place, text] of await ownFiles(notebook, sources)) {
-    await mkdir(path.join(workspace, place, '..'), { recursive: true });
-    await writeFile(path.join(workspace, place), text);
+  for (const [destination, text] of await referencedFiles(notebook, sources)) {
+    await mkdir(path.join(workspace, destination, '..'), { recursive: true });
+    await writeFile(path.join(workspace, destination), text);
   }
-  // Last, so that nothing is ever written through a link.
+  // The links are created last, so that no student's file can be written through one of them.
   for (const [name, target] of LINKS) await symlink(target, path.join(workspace, name));
   return path.join(workspace, 'exercises');
 }
 
-/** A notebook that was moved imports the library by another path, such as `./lib` or `/home/a/course/lib`. */
+/**
+ * Returns the source with every import of the library changed to `../lib`. A notebook that has been
+ * moved may import it by another path, such as `./lib` or `/home/a/course/lib`.
+ */
 export function withCourseImport(source: string, notebook: FileEntry): string {
   const isOwnFile = (specifier: string): boolean =>
     specifier !== LIBRARY &&
@@ -37,7 +40,10 @@ export function withCourseImport(source: string, notebook: FileEntry): string {
   return source.replace(PATH_TO_LIB, (specifier) => (isOwnFile(specifier) ? specifier : LIBRARY));
 }
 
-/** Always ours. Looking for it would list the whole class once for each student. */
+/**
+ * This path always means the grader's library, so it is never looked up among the submitted files.
+ * Doing so would list the whole class's directory once for each student.
+ */
 const LIBRARY = '../lib';
 
 const PATH_TO_LIB = /(?<=\bfrom\s?['"])[./][^'"\n]{0,300}(?<=\/)lib\/?(?=['"])/g;
@@ -45,34 +51,46 @@ const PATH_TO_LIB = /(?<=\bfrom\s?['"])[./][^'"\n]{0,300}(?<=\/)lib\/?(?=['"])/g
 const LINKS = new Map([
   ['lib', path.join(LIBRARY_ROOT, 'lib')],
   ['data', path.join(LIBRARY_ROOT, 'data')],
-  ['package.json', path.join(LIBRARY_ROOT, 'package.json')], // for imports from 'lease-lab'
+  ['package.json', path.join(LIBRARY_ROOT, 'package.json')], // This resolves 'lease-lab'.
   ['node_modules', path.join(require.resolve('lodash/package.json'), '../..')],
 ]);
 
-/** A string such as `'./helper'` or `'query.sql'`. */
+/**
+ * Matches the content of a string that looks like a relative path, such as `'./helper'` or
+ * `'query.sql'`.
+ */
 const RELATIVE_PATH = /(?<=['"`])(?:\.\.?\/[^'"`\n]{1,200}|[\w/-]{1,200}\.[a-z]{2,4})(?=['"`])/g;
 
-/** What Moodle and Canvas put before a file's name. The group identifies the student. */
+/**
+ * The prefixes that Moodle and Canvas add to a file's name. The capture group identifies the
+ * student.
+ */
 const UPLOAD_PREFIXES = [/^(.+_assignsubmission_file)_/, /^(.*?(?:anon_[^_]+|_\d+))_\d+_/];
 
-/** The files that the sources name, and those that these name, by their place in the workspace. */
-async function ownFiles(notebook: FileEntry, sources: string[]): Promise<Map<string, string>> {
+/**
+ * Returns the text of each file that the sources mention, directly or through another file, by its
+ * path in the workspace.
+ */
+async function referencedFiles(
+  notebook: FileEntry,
+  sources: string[],
+): Promise<Map<string, string>> {
   const files = new Map<string, string>();
   const queue = sources.map((source) => ({ source, from: notebook, directory: 'exercises' }));
   let bytes = 0;
   for (const { source, from, directory } of queue) {
     for (const candidate of [...new Set(source.match(RELATIVE_PATH))].flatMap(candidatesFor)) {
-      const place = path.join(directory, candidate);
-      const [top] = place.split(path.sep);
-      if (top === '..' || LINKS.has(top) || files.has(place)) continue;
+      const destination = path.join(directory, candidate);
+      const [top] = destination.split(path.sep);
+      if (top === '..' || LINKS.has(top) || files.has(destination)) continue;
       const file = fileNamedIn(from, candidate);
       if (file?.kind !== 'file') continue;
       bytes += file.size;
       enforce('the size of the files that it imports', bytes, LIMITS.fileBytes, megabytes);
       const text = decodeText(await file.read());
-      files.set(place, text);
-      if (/\.[cm]?[jt]s$/.test(place))
-        queue.push({ source: text, from: file, directory: path.dirname(place) });
+      files.set(destination, text);
+      if (/\.[cm]?[jt]s$/.test(destination))
+        queue.push({ source: text, from: file, directory: path.dirname(destination) });
     }
   }
   return files;
@@ -101,7 +119,10 @@ function childOf(directory: Directory, name: string): Entry | undefined {
   return directory.list().find((entry) => entry.name.normalize() === name.normalize());
 }
 
-/** The same student's upload of that name. A second upload of `helper.ts` may be `helper-1.ts`. */
+/**
+ * Finds the file that the same student uploaded as `name`. A second upload of `helper.ts` may have
+ * been renamed to `helper-1.ts`.
+ */
 function uploadedWith(file: FileEntry, name: string): Entry | undefined {
   const prefix = UPLOAD_PREFIXES.find((each) => each.test(file.name));
   if (!prefix) return undefined;

@@ -10,20 +10,21 @@ import { type Directory, type Entry, type FileEntry, TOOL_FILES } from './entrie
 import { enforce, LIMITS, megabytes } from './limits';
 import { withScratch } from './scratch';
 
-/** What's left of the unpacked size that a zip and the zips within it may have. */
-export interface Allowance {
+/** How many more bytes may be unpacked. A zip shares its budget with the zips inside it. */
+export interface UnpackBudget {
   bytes: number;
 }
 
+/** Returns whether a file's name ends in `.zip`, in any case. */
 export const isZip = (name: string): boolean => /\.zip$/i.test(name);
 
 /**
- * Calls `use` with a zip's content. Entries are read from the zip when they're needed, and never
- * extracted by name, so neither `../` nor a link can lead anywhere.
+ * Calls `use` with a zip's top directory. Entries are read on demand and are never extracted under
+ * their own names, so neither `../` nor a link in the zip can cause a write elsewhere.
  */
 export async function withZip(
   file: string,
-  allowance: Allowance,
+  budget: UnpackBudget,
   use: (top: Directory) => Promise<void>,
 ): Promise<void> {
   const zip = await yauzl
@@ -43,8 +44,8 @@ export async function withZip(
         members.push({ parts, entry });
     }
     const bytes = sumBy(members, readableBytes);
-    enforce('its unpacked size', bytes, allowance.bytes, megabytes);
-    allowance.bytes -= bytes;
+    enforce('its unpacked size', bytes, budget.bytes, megabytes);
+    budget.bytes -= bytes;
     await use(directoryOf(zip, '', members));
   } finally {
     zip.close();
@@ -52,18 +53,24 @@ export async function withZip(
 }
 
 interface Member {
-  /** Its path. A directory's own entry ends with an empty part. */
+  /** The segments of the entry's path. For a directory, the last segment is empty. */
   parts: string[];
   entry: yauzl.Entry;
 }
 
-/** Many programs write UTF-8 without setting the flag that says so. */
+/**
+ * Decodes an entry's name. Many programs write UTF-8 without setting the flag (0x800) that declares
+ * it.
+ */
 function nameOf({ fileNameRaw, generalPurposeBitFlag, extraFields }: yauzl.Entry): string {
   const flags = isUtf8(fileNameRaw) ? 0x800 : generalPurposeBitFlag;
   return yauzl.getFileNameLowLevel(flags, fileNameRaw, extraFields, false);
 }
 
-/** An oversized entry is refused on its own, so it mustn't cost the others their grades. */
+/**
+ * Returns how much of the budget an entry uses. An oversized entry uses none, because it is refused
+ * without being read, and it shouldn't prevent the rest of the zip from being graded.
+ */
 function readableBytes({ parts, entry }: Member): number {
   const limit = isZip(parts.at(-1)!) ? LIMITS.innerZipBytes : LIMITS.fileBytes;
   return entry.uncompressedSize <= limit ? entry.uncompressedSize : 0;
@@ -116,7 +123,10 @@ function fileOf(
   };
 }
 
-/** yauzl stops an entry that outgrows its declared size, but doesn't verify checksums. */
+/**
+ * Yields an entry's content and verifies its checksum, because yauzl verifies only the declared
+ * size.
+ */
 async function* contentOf(zip: yauzl.ZipFile, entry: yauzl.Entry): AsyncGenerator<Buffer> {
   if (entry.isEncrypted()) throw new Error("it's protected by a password. Unpack the zip first");
   try {

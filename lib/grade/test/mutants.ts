@@ -1,4 +1,4 @@
-const SLIPS: [pattern: RegExp, replacement: string][] = [
+const MUTATIONS: [pattern: RegExp, replacement: string][] = [
   [/ < /g, ' > '],
   [/ < /g, ' <= '],
   [/ > /g, ' < '],
@@ -8,12 +8,15 @@ const SLIPS: [pattern: RegExp, replacement: string][] = [
   [/ && /g, ' || '],
   [/ \+ /g, ' - '],
   [/\b[1-9][\d_]*\b/g, '$& + 1'],
-  [/^ {4,}[^\s}].*;$/gm, ''], // a statement
+  [/^ {4,}[^\s}].*;$/gm, ''], // This deletes a statement.
 ];
 
-/** The source with one thing changed, in every way that's a likely slip; and the line before and after. */
+/**
+ * Returns every version of the source that has one likely mistake, each with a description of the
+ * changed line.
+ */
 export function mutants(source: string): [change: string, mutant: string][] {
-  const slips = SLIPS.flatMap(([pattern, replacement]) =>
+  const mutated = MUTATIONS.flatMap(([pattern, replacement]) =>
     [...source.matchAll(pattern)].map(({ 0: found, index }) => {
       const before = source.slice(0, index);
       return before + source.slice(index).replace(found, replacement);
@@ -24,7 +27,7 @@ export function mutants(source: string): [change: string, mutant: string][] {
     const i = mutant.split('\n').findIndex((line, at) => line !== lines[at]);
     return `${lines[i].trim()} → ${mutant.split('\n')[i].trim()}`;
   };
-  return [...slips, ...staticFields(source)].map((mutant) => [changeOf(mutant), mutant]);
+  return [...mutated, ...staticFields(source)].map((mutant) => [changeOf(mutant), mutant]);
 }
 
 function staticFields(source: string): string[] {

@@ -13,19 +13,22 @@ export const FORMAT_1 = '3f904b6';
 export const FORMAT_2 = '11eaa0b';
 export const COMMAND = path.join(LIBRARY_ROOT, 'lib/dist/course/commands/grade.js');
 
+/** Runs git in the course's directory, and returns its output. */
 export const git = (...args: string[]) =>
   execFileSync('git', args, { cwd: LIBRARY_ROOT, encoding: 'utf8' });
 
-/** A file as it was committed, whatever a learner has written into it. */
+/** Returns a file as it was committed, without any answers that a learner has written into it. */
 export const committed = (commit: string, file: string) => git('show', `${commit}:./${file}`);
 
+/** Returns the JSON of a notebook with these code cells. */
 export const notebookOf = (...sources: string[]) =>
   JSON.stringify({ cells: sources.map((source) => ({ cell_type: 'code', source })) });
 
-/** Exercise 1 with these cells, and the right answer to 1.5 alone. */
+/** Returns a notebook with these cells, followed by a right answer to question 1.5. */
 export const exercise1 = (...sources: string[]) =>
   notebookOf(...sources, "const myOrdering = 'APABBAB';", "await check('1.5', myOrdering)");
 
+/** Returns an uncompressed zip of these files. */
 export const zipOf = (files: Files) =>
   Buffer.from(
     zipSync(
@@ -34,6 +37,7 @@ export const zipOf = (files: Files) =>
     ),
   );
 
+/** Creates a directory with these files, which is deleted after the test, and returns its path. */
 export function directoryWith(t: TestContext, files: Files): string {
   const directory = realpathSync(mkdtempSync(path.join(tmpdir(), 'a class ')));
   t.after(() => rmSync(directory, { recursive: true, force: true }));
@@ -44,6 +48,10 @@ export function directoryWith(t: TestContext, files: Files): string {
   return directory;
 }
 
+/**
+ * Runs the grade command in a directory, and returns its result. `rows` parses the output of
+ * `--json`.
+ */
 export function runGrade(directory: string, args: string[], { command = COMMAND, env = {} } = {}) {
   const run = spawnSync(process.execPath, [command, ...args], {
     encoding: 'utf8',

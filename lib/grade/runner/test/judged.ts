@@ -3,7 +3,7 @@ import { LIBRARY_ROOT } from '../../../root';
 import { type Cell, EXERCISES, questionsOf } from '../cells';
 import { judgeCells } from '../judge-cells';
 
-/** What's said about each question of exercise 1 after these cells. */
+/** Grades these cells as exercise 1, and returns a one-line summary of each question's verdict. */
 export async function judged(cells: (Cell | string)[], limitMs?: number) {
   const verdicts = await judgeCells(
     cells,

@@ -4,9 +4,9 @@ import { exercise3 } from './exercise-3';
 import { exercise4 } from './exercise-4';
 
 export interface Answers {
-  /** In unusual forms. */
+  /** Right answers that are written differently from the model answer. */
   right: string[];
-  /** What to change in the solution's answer, and what's said about that. */
+  /** Replacements that make the model answer wrong, each with a part of the expected message. */
   wrong: [from: string, to: string, says: string][];
 }
 

@@ -1,4 +1,4 @@
-// The reader's grade, at the top of a solution and at the end of its exercise.
+// Shows the reader's grade at the top of a solution and at the end of its exercise.
 import { type Grade, RESULT_SYMBOLS } from '../../../grade/score';
 import type { Exercise } from '../course';
 import { element, find, loadCourse, root } from '../site';
@@ -7,6 +7,10 @@ import { gradeOf } from '../work/marks';
 import { showProgress } from './cell';
 import { checkAnswers } from './check-answers';
 
+/**
+ * Draws an exercise's grade in `section`, redraws it whenever the saved work changes, and connects
+ * the button that checks the remaining answers.
+ */
 export async function showGrade(section: HTMLElement): Promise<void> {
   const { exercises } = await loadCourse();
   const exercise = exercises.find(({ number }) => number === section.dataset.exercise);

@@ -1,4 +1,5 @@
-// Verdicts that outlive a reload. Each counts only for the code that earned it.
+// Saves verdicts in the browser, so that they survive a reload. A saved verdict is valid only as
+// long as neither the answer nor the checks have changed.
 import { type Grade, scoreQuestions } from '../../../grade/score';
 import type { Exercise } from '../course';
 import type { PlainVerdict } from '../worker/messages';
@@ -6,35 +7,44 @@ import { Draft, draftKey } from './drafts';
 import { fingerprintOf } from './fingerprint';
 import type { Store } from './store';
 
-/** Changes with the code of the checks. The bundler fills it in. */
+/** A hash of the checks' source code, which the bundler fills in. */
 declare const CHECKS_HASH: string;
 
-interface Mark {
+interface SavedMark {
   verdict: PlainVerdict;
   fingerprint: string;
   checks: string;
 }
 
+/** Saves a question's verdict, with the fingerprint of the code that earned it. */
 export function saveMark(
   store: Store,
   id: string,
   fingerprint: string,
   verdict: PlainVerdict,
 ): void {
-  store.set(`mark:${id}`, { verdict, fingerprint, checks: CHECKS_HASH } satisfies Mark);
+  store.set(`mark:${id}`, { verdict, fingerprint, checks: CHECKS_HASH } satisfies SavedMark);
 }
 
+/**
+ * Returns a question's saved verdict, or `undefined` if there is none for this code and these
+ * checks.
+ */
 export function savedVerdict(
   store: Store,
   id: string,
   fingerprint: string,
 ): PlainVerdict | undefined {
-  const mark = store.get<Mark>(`mark:${id}`);
+  const mark = store.get<SavedMark>(`mark:${id}`);
   return mark?.fingerprint === fingerprint && mark.checks === CHECKS_HASH
     ? mark.verdict
     : undefined;
 }
 
+/**
+ * Returns an exercise's grade from the saved verdicts, without running any code. An edited answer
+ * that has no valid verdict is `not checked`, and earns no points until it has been checked.
+ */
 export function gradeOf(store: Store, exercise: Exercise): Grade {
   const sources = sourcesOf(store, exercise);
   const originals = exercise.cells.map(({ source }) => source);
@@ -47,7 +57,7 @@ export function gradeOf(store: Store, exercise: Exercise): Grade {
   });
 }
 
-/** The exercise's code, with the reader's changes. */
+/** Returns the source of each of an exercise's code cells, with the reader's changes. */
 export function sourcesOf(store: Store, { name, cells }: Exercise): string[] {
   return cells.map(({ id, source }) => new Draft(store, draftKey(name, id), source).text);
 }
