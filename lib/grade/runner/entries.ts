@@ -54,7 +54,11 @@ export function entryAt(location: string): Entry {
     };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    return { kind: 'unreadable', name, reason: code === 'ENOENT' ? "it's missing" : message };
+    return {
+      kind: 'unreadable',
+      name,
+      reason: code === 'ENOENT' ? "it doesn't exist, or it is a broken link" : message,
+    };
   }
 }
 
@@ -78,7 +82,7 @@ function directoryAt(location: string, ancestors: string[] = []): Directory {
     const visited = [...ancestors, path.join(realpathSync(location), '/')];
     const target = path.join(realpathSync(path.join(location, name)), '/');
     if (visited.some((each) => each.startsWith(target))) {
-      return { kind: 'unreadable', name, reason: 'it links to a directory above itself' };
+      return { kind: 'unreadable', name, reason: 'it is a link to a directory that contains it' };
     }
     return directoryAt(path.join(location, name), visited);
   }

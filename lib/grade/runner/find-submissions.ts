@@ -90,7 +90,10 @@ const SOLUTIONS = "the course's solutions";
 const LEFT_OUT_BY_NAME: [RegExp, string][] = [
   [/^(__MACOSX$|\._)/, 'metadata that macOS adds'],
   [/^\.(ipynb_checkpoints|virtual_documents)$/, "JupyterLab's own copies"],
-  [/\.(tar|tgz|gz|bz2|xz|rar|7z)$/i, 'an archive, but not a zip: unpack it first'],
+  [
+    /\.(tar|tgz|gz|bz2|xz|rar|7z)$/i,
+    "an archive that isn't a zip, so unpack it and grade its contents",
+  ],
 ];
 
 class Search {
@@ -116,7 +119,7 @@ class Search {
   }
 
   private async visitDirectory(directory: Directory, context: SearchContext): Promise<void> {
-    enforce('the nesting of its directories', context.depth, LIMITS.directoryDepth);
+    enforce('its nesting depth of directories', context.depth, LIMITS.directoryDepth);
     const [foundBefore, leftOutBefore] = [this.found.length, this.leftOut.length];
     const entries = sortBy(directory.list(), 'name');
     const isClone = isCourse(entries);
@@ -144,12 +147,12 @@ class Search {
     // exercises are normal, or the list already names something inside it.
     const hasListedContents = this.leftOut.length > leftOutBefore;
     if (isClone || (!context.inCourse && !hasListedContents))
-      this.leaveOut(context, 'no exercise in it');
+      this.leaveOut(context, 'a directory or zip that contains no exercise');
   }
 
   private async visitZip(zip: FileEntry, context: SearchContext): Promise<void> {
     const zipDepth = context.zipDepth + 1;
-    enforce('the nesting of its zips', zipDepth, LIMITS.zipDepth);
+    enforce('its nesting depth of zips', zipDepth, LIMITS.zipDepth);
     const budget = context.budget ?? { bytes: LIMITS.unpackedBytes(zip.size) };
     await zip.withPath((file) =>
       withZip(file, budget, (top) => this.visitDirectory(top, { ...context, zipDepth, budget })),
@@ -159,7 +162,9 @@ class Search {
   private async visitFile(file: FileEntry, context: SearchContext): Promise<void> {
     const isCode = CODE.test(file.name);
     if ((context.depth > 0 || isCode) && !(await isNotebook(file))) {
-      const reason = isCode ? 'code, which counts if a notebook imports it' : 'not a notebook';
+      const reason = isCode
+        ? 'source code, which is used only if a notebook imports it'
+        : 'not a notebook';
       if (!context.inCourse) this.leaveOut(context, reason);
       return;
     }
@@ -169,7 +174,9 @@ class Search {
     const wasAskedFor =
       context.depth === 0 || (context.depth === 1 && file.parent().name === 'solutions');
     if (submission.isSolution && !wasAskedFor) {
-      throw new Error("it's the course's solution. The notebook to hand in is in exercises/");
+      throw new Error(
+        "it is the course's solution instead of the exercise. Hand in the notebook from exercises/",
+      );
     }
     const found: Found = { notebook: context.label, ...submission };
     if (submission.hasSolutionCells && !context.inOurSolutions) {
@@ -188,8 +195,8 @@ async function reasonToLeaveOut(entry: Entry): Promise<string | undefined> {
   if (rule) return rule[1];
   if (!entry.name.includes('.kept-')) return undefined;
   return entry.kind === 'file' && (await isFromPrototype(entry))
-    ? 'kept from the first release: npm run legacy -- grade FILE'
-    : 'a copy that reset or update has kept';
+    ? 'a backup of a notebook from the prototype, which you can grade with: npm run legacy -- grade FILE'
+    : 'a backup that npm run reset or npm run update made';
 }
 
 async function solutionsIn(entries: Entry[]): Promise<Entry[]> {

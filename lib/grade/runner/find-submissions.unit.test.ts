@@ -75,15 +75,15 @@ test('everything in a folder gets a row, or is named as left out', async (t) => 
     'cy.ipynb.txt',
     'di.json',
     'eve.zip/work/é.ipynb',
-    "ida.ipynb: it isn't an exercise of this course",
+    "ida.ipynb: it isn't an exercise of this course, because none of its cells match an exercise's questions",
   ]);
   assert.deepEqual(leftOut, [
     'eve.zip/__MACOSX: metadata that macOS adds',
     'fay.pdf: not a notebook',
-    'gus.tar.gz: an archive, but not a zip: unpack it first',
-    'hal.zip: no exercise in it',
-    'jo: no exercise in it',
-    'kim.ts: code, which counts if a notebook imports it',
+    "gus.tar.gz: an archive that isn't a zip, so unpack it and grade its contents",
+    'hal.zip: a directory or zip that contains no exercise',
+    'jo: a directory or zip that contains no exercise',
+    'kim.ts: source code, which is used only if a notebook imports it',
   ]);
 });
 
@@ -105,10 +105,10 @@ test('of a clone, only the exercises are graded', async (t) => {
   });
   assert.deepEqual(rows, ['ann/exercises/1.ipynb', 'ann/notebooks/moved.ipynb']);
   assert.deepEqual(leftOut, [
-    "ann/exercises/Untitled.ipynb: it isn't an exercise of this course",
+    "ann/exercises/Untitled.ipynb: it isn't an exercise of this course, because none of its cells match an exercise's questions",
     "ann/solutions: the course's solutions",
     "bo.zip/main/solutions: the course's solutions",
-    'bo.zip/main: no exercise in it',
+    'bo.zip/main: a directory or zip that contains no exercise',
   ]);
 });
 
@@ -148,7 +148,7 @@ test("a solution's answers and explanations give it away, but its title and grad
     'answer.ipynb',
     'explanation.ipynb',
     'grade.ipynb',
-    "stripped.ipynb: it's the course's solution. The notebook to hand in is in exercises/",
+    "stripped.ipynb: it is the course's solution instead of the exercise. Hand in the notebook from exercises/",
     'title.ipynb',
   ]);
   assert.deepEqual(warned, ['answer.ipynb', 'explanation.ipynb']);
@@ -184,7 +184,7 @@ test('a solution that was handed in by mistake gets no points', async (t) => {
   const files = { 'ann.ipynb': solution, 'solutions/1.ipynb': solution };
   const { rows } = await search(t, files);
   assert.equal(rows.length, 2);
-  for (const row of rows) assert.match(row, /it's the course's solution/);
+  for (const row of rows) assert.match(row, /it is the course's solution/);
 
   const directory = directoryWith(t, files);
   const named = ['ann.ipynb', 'solutions'].map((label) => ({
@@ -227,7 +227,9 @@ test('code that a shell glob names gets no row, as in its folder', async (t) => 
     await findSubmissions([{ path: file, label: 'helper.ts' }], directoryWith(t, {})),
     {
       found: [],
-      leftOut: [{ label: 'helper.ts', reason: 'code, which counts if a notebook imports it' }],
+      leftOut: [
+        { label: 'helper.ts', reason: 'source code, which is used only if a notebook imports it' },
+      ],
     },
   );
 });
@@ -265,18 +267,18 @@ test('a file past a limit is refused, and the others are found', async (t) => {
     truncateSync(path.join(directory, 'a.ipynb'), 500 * 2 ** 20);
     symlinkSync(directory, path.join(directory, 'loop'));
   });
-  assert.match(rows.pop()!, /^h.zip: it isn't a whole zip/);
+  assert.match(rows.pop()!, /^h.zip: it is damaged or isn't a zip/);
   assert.deepEqual(rows, [
-    'a.ipynb: its size is 500 MB, and the limit is 50 MB',
-    'b.ipynb: the nesting of cell 1 is 20,000, and the limit is 500',
-    'c.ipynb: its number of cells is 1,002, and the limit is 1,000',
-    'd.zip/z.zip/z.zip/z.zip: the nesting of its zips is 4, and the limit is 3',
-    'e.zip/big.ipynb: its size is 3,000 MB, and the limit is 50 MB',
+    "a.ipynb: its size is 500 MB, which exceeds the grader's limit of 50 MB",
+    "b.ipynb: the nesting depth of brackets in cell 1 is 20,000, which exceeds the grader's limit of 500",
+    "c.ipynb: its number of cells is 1,002, which exceeds the grader's limit of 1,000",
+    "d.zip/z.zip/z.zip/z.zip: its nesting depth of zips is 4, which exceeds the grader's limit of 3",
+    "e.zip/big.ipynb: its size is 3,000 MB, which exceeds the grader's limit of 50 MB",
     'e.zip/fine.ipynb',
-    'f.zip: its unpacked size is 3,072 MB, and the limit is 2,049 MB',
-    "g.zip/a.ipynb: it can't be unpacked: its checksum is wrong",
+    "f.zip: its unpacked size is 3,072 MB, which exceeds the grader's limit of 2,049 MB",
+    "g.zip/a.ipynb: it can't be unpacked (its checksum doesn't match). Download or create the zip again",
   ]);
-  assert.deepEqual(leftOut, ['loop: it links to a directory above itself']);
+  assert.deepEqual(leftOut, ['loop: it is a link to a directory that contains it']);
 });
 
 test('too much code, JSON or nesting, and an encrypted zip, are refused', async (t) => {
@@ -294,7 +296,9 @@ test('too much code, JSON or nesting, and an encrypted zip, are refused', async 
 
 test('a zip with too many entries is refused before any is read', async (t) => {
   const { rows } = await search(t, { 'a.zip': zipEnding(200_001) });
-  assert.deepEqual(rows, ['a.zip: its number of entries is 200,001, and the limit is 200,000']);
+  assert.deepEqual(rows, [
+    "a.zip: its number of entries is 200,001, which exceeds the grader's limit of 200,000",
+  ]);
 });
 
 test('a notebook that imports too much is refused', async (t) => {
@@ -303,7 +307,7 @@ test('a notebook that imports too much is refused', async (t) => {
     truncateSync(path.join(directory, 'big.ts'), 51 * 2 ** 20),
   );
   assert.deepEqual(rows, [
-    'a.ipynb: the size of the files that it imports is 51 MB, and the limit is 50 MB',
+    "a.ipynb: the size of the files that it imports is 51 MB, which exceeds the grader's limit of 50 MB",
   ]);
 });
 

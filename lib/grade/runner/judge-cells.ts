@@ -46,9 +46,13 @@ export async function judgeCells(
     const { step, cause } = crash;
     switch (step.phase) {
       case 'start':
-        throw new Error("the grading process didn't start. Run: npm run doctor");
+        throw new Error(
+          "the process that grades it didn't start. To find the cause, run: npm run doctor",
+        );
       case 'compile':
-        throw new Error(`compiling its cell ${step.index + 1} ${cause}`);
+        throw new Error(
+          `compiling its cell ${step.index + 1} ${cause}. Simplify or remove that cell, and grade it again`,
+        );
       case 'run':
         outcomes[step.index] = {
           ...outcomes[step.index],

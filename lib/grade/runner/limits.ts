@@ -40,8 +40,12 @@ export const megabytes = (bytes: number): string => `${count(Math.ceil(bytes / M
 
 const count = (value: number): string => value.toLocaleString('en-GB');
 
-/** Throws "`what` is 60, and the limit is 50" if the value is past its limit. */
+/**
+ * Throws if a value exceeds its limit. `what` is the subject of the message, such as "its size".
+ */
 export function enforce(what: string, value: number, limit: number, format = count): void {
   if (value <= limit) return;
-  throw new Error(`${what} is ${format(value)}, and the limit is ${format(limit)}`);
+  throw new Error(
+    `${what} is ${format(value)}, which exceeds the grader's limit of ${format(limit)}`,
+  );
 }

@@ -27,7 +27,7 @@ export async function gradeUnlessAborted(
 ): Promise<NotebookGrade> {
   const entry = entryAt(path.resolve(file));
   if (entry.kind === 'unreadable') throw new Error(entry.reason);
-  if (entry.kind === 'directory') throw new Error("it's a directory");
+  if (entry.kind === 'directory') throw new Error('it is a directory instead of a notebook');
   return withScratch(async (scratch) =>
     gradeSubmission(await stage(entry, file, scratch), { signal }),
   );

@@ -40,7 +40,7 @@ export function describeLeftOut(leftOut: LeftOut[]): string {
 /** Returns a warning that lists the notebooks with cells from the course's solutions. */
 export function describeCopiedSolutions(copies: Found[]): string {
   return [
-    "These have cells from the course's solutions, so look at them before you trust their points:",
+    "These notebooks contain cells from the course's solutions, so read them before you accept their points:",
     ...copies.map(({ notebook }) => `  ${printableLine(notebook)}`),
   ].join('\n');
 }

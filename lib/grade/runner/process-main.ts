@@ -89,7 +89,10 @@ async function compile({ directory, cells }: Job): Promise<Map<number, CompiledC
       continue;
     }
     const diagnostics = await types.check(source, cell.names);
-    if (!diagnostics) throw new Error(`TypeScript's checker didn't answer for cell ${index + 1}`);
+    if (!diagnostics)
+      throw new Error(
+        `the type checker didn't reply for cell ${index + 1}. Grade it again, and if this happens again, run: npm run doctor`,
+      );
     const [first] = diagnostics;
     const error = first && describe(`TypeError: line ${first.line}: ${first.message}`);
     await send({ type: 'cell', index, outcome: { declared: namesOf(cell), defined: [], error } });

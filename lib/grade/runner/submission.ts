@@ -31,7 +31,9 @@ export interface Submission {
 /** Thrown for a valid notebook that answers none of the course's exercises. */
 export class NotAnExerciseError extends Error {
   constructor() {
-    super("it isn't an exercise of this course");
+    super(
+      "it isn't an exercise of this course, because none of its cells match an exercise's questions",
+    );
   }
 }
 
@@ -103,7 +105,11 @@ function enforceCodeLimits(cells: Cell[]): void {
   const code = cells.map(({ type, source }) => (type === 'code' ? source : ''));
   enforce('the size of its code', sumBy(code, 'length'), LIMITS.codeBytes, megabytes);
   for (const [index, source] of code.entries()) {
-    enforce(`the nesting of cell ${index + 1}`, bracketDepth(source), LIMITS.bracketDepth);
+    enforce(
+      `the nesting depth of brackets in cell ${index + 1}`,
+      bracketDepth(source),
+      LIMITS.bracketDepth,
+    );
   }
 }
 
@@ -127,7 +133,8 @@ function countObjects(json: Buffer): number {
 }
 
 function legacyAdvice(label: string): string {
-  const cause = "it's from the course's first release (notebook format 1), whose questions differ";
+  const cause =
+    "it is from the course's prototype (notebook format 1), which had different questions";
   if (/\.zip\//i.test(label)) return `${cause}. Unpack it, and run: npm run legacy -- grade FILE`;
   const argument = /^[\w./-]+$/.test(label) ? label : `'${label.replaceAll("'", "'\\''")}'`;
   return `${cause}. Grade it with: npm run legacy -- grade ${argument}`;

@@ -92,9 +92,10 @@ export async function supervise(
 }
 
 const OUT_OF_MEMORY = 'ran out of memory';
-const KILLED = 'its process was killed, perhaps for lack of memory. Grade it again';
-const TOO_BUSY = 'this machine is too busy. Grade it again';
-const TOO_LONG = `it runs for more than ${LIMITS.notebookMs / 60_000} minutes`;
+const KILLED =
+  'its process was killed from outside, perhaps because the machine ran out of memory. Grade it again, with a lower --jobs if you are grading a class';
+const TOO_BUSY = `this machine is so busy that a cell waited for more than ${LIMITS.waitForCoreMs / 60_000} minutes. Grade it again when the machine is less busy`;
+const TOO_LONG = `it runs for more than ${LIMITS.notebookMs / 60_000} minutes in total, which is the grader's limit. Look for cells that never finish`;
 
 /**
  * Starts the notebook's process together with a background shell that waits for the standard input

@@ -30,7 +30,9 @@ export async function withZip(
   const zip = await yauzl
     .openPromise(file, { autoClose: false, decodeStrings: false })
     .catch((error: Error) => {
-      throw new Error(`it isn't a whole zip: ${error.message}`);
+      throw new Error(
+        `it is damaged or isn't a zip (${error.message}). Download or create it again`,
+      );
     });
   try {
     enforce('its number of entries', zip.entryCount, LIMITS.zipEntries);
@@ -128,15 +130,18 @@ function fileOf(
  * size.
  */
 async function* contentOf(zip: yauzl.ZipFile, entry: yauzl.Entry): AsyncGenerator<Buffer> {
-  if (entry.isEncrypted()) throw new Error("it's protected by a password. Unpack the zip first");
+  if (entry.isEncrypted())
+    throw new Error('it is protected by a password. Unpack the zip, and grade its contents');
   try {
     let checksum = 0;
     for await (const chunk of await zip.openReadStreamPromise(entry)) {
       checksum = crc32(chunk, checksum);
       yield chunk;
     }
-    if (checksum !== entry.crc32) throw new Error('its checksum is wrong');
+    if (checksum !== entry.crc32) throw new Error("its checksum doesn't match");
   } catch (error) {
-    throw new Error(`it can't be unpacked: ${(error as Error).message}`);
+    throw new Error(
+      `it can't be unpacked (${(error as Error).message}). Download or create the zip again`,
+    );
   }
 }
