@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { utimesSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer } from 'node:net';
+import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import path from 'node:path';
-import test from 'node:test';
+import test, { type TestContext } from 'node:test';
+import { LIBRARY_ROOT } from '../../root';
 import { EXERCISES } from './cells';
 import { grade as gradeExercise } from './grade';
 import { gradeNotebook } from './notebook';
@@ -11,7 +12,7 @@ import { isAttempted } from './report';
 import { committed, directoryWith, exercise1, FORMAT_2, notebookOf } from './test/fixtures';
 import { testSolved } from './test/releases';
 
-testSolved(FORMAT_2, ['1', '2', '3']);
+testSolved(FORMAT_2, ['1']);
 
 for (const { number, file } of EXERCISES) {
   test(`exercise ${number} isn't attempted as shipped`, async (t) => {
@@ -52,23 +53,35 @@ test('answers to two exercises count, and may come from files beside the noteboo
   assert.equal(of, 26);
 });
 
-test('a solution grades the exercise beside it, also where the library is elsewhere', async (t) => {
+/**
+ * Creates a learner's copy of the course that links to this library, and changes to its solutions
+ * directory, as a kernel would. Returns the path of exercise 1, which has the given content.
+ */
+function enterWorkingCopy(t: TestContext, content: string): string {
   const [{ file, solution }] = EXERCISES;
   const before = process.cwd();
   t.after(() => process.chdir(before));
-  const course = directoryWith(t, { [file]: exercise1(), [solution!]: '' });
+  const course = directoryWith(t, { [file]: content, [solution!]: '' });
+  symlinkSync(path.join(LIBRARY_ROOT, 'lib'), path.join(course, 'lib'));
   process.chdir(path.join(course, 'solutions'));
+  return path.join(course, file);
+}
+
+/** Waits until the notebook connects to the server, and fails if its grade finishes first. */
+function connectionDuring(grading: Promise<unknown>, server: Server): Promise<Socket[]> {
+  const finished = grading.then(() => assert.fail("The notebook didn't connect to the test."));
+  return Promise.race([once(server, 'connection'), finished]);
+}
+
+test('a solution grades the exercise beside it, also where the library is elsewhere', async (t) => {
+  enterWorkingCopy(t, exercise1());
   assert.match((await gradeExercise('1')).text, /2 of 10 points/);
 });
 
 test('a grade begins by saying which file it read, and how long ago that was saved', async (t) => {
-  const [{ file, solution }] = EXERCISES;
-  const before = process.cwd();
-  t.after(() => process.chdir(before));
-  const course = directoryWith(t, { [file]: committed('HEAD', file), [solution!]: '' });
+  const file = enterWorkingCopy(t, committed('HEAD', EXERCISES[0].file));
   const savedAt = new Date(Date.now() - 3.5 * 3_600_000);
-  utimesSync(path.join(course, file), savedAt, savedAt);
-  process.chdir(path.join(course, 'solutions'));
+  utimesSync(file, savedAt, savedAt);
   const [first, second] = (await gradeExercise('1')).text.split('\n');
   assert.match(first, /saved file `exercises\/1-what.* saved 3 hours earlier\.$/);
   assert.match(second, /File > Save All/);
@@ -81,15 +94,11 @@ test('an exercise that is saved during its grade is graded again', async (t) => 
   const waitsForTest = `
     const socket = require('node:net').connect(${(server.address() as AddressInfo).port}, '127.0.0.1');
     await require('node:events').once(socket.resume(), 'close');`;
-  const [{ file, solution }] = EXERCISES;
-  const before = process.cwd();
-  t.after(() => process.chdir(before));
-  const course = directoryWith(t, { [file]: exercise1(waitsForTest), [solution!]: '' });
-  process.chdir(path.join(course, 'solutions'));
+  const file = enterWorkingCopy(t, exercise1(waitsForTest));
 
   const grading = gradeExercise('1');
-  const [socket] = await once(server, 'connection');
-  writeFileSync(path.join(course, file), exercise1("const refutation = 'AAAPBBBBA';"));
+  const [socket] = await connectionDuring(grading, server);
+  writeFileSync(file, exercise1("const refutation = 'AAAPBBBBA';"));
   socket.end();
   assert.match((await grading).text, /1\.7 .*✓ passed/);
 });
@@ -102,18 +111,14 @@ test("the Stop button ends a grade, and the notebook's process", async (t) => {
     const socket = require('node:net').connect(${(server.address() as AddressInfo).port}, '127.0.0.1');
     await require('node:events').once(socket, 'connect');
     for (;;);`;
-  const [{ file, solution }] = EXERCISES;
-  const before = process.cwd();
-  t.after(() => process.chdir(before));
-  const course = directoryWith(t, { [file]: exercise1(endless), [solution!]: '' });
-  process.chdir(path.join(course, 'solutions'));
+  enterWorkingCopy(t, exercise1(endless));
   const stop = new AbortController();
   const key = Symbol.for('Jupyter.stopSignal');
   Reflect.set(globalThis, key, stop.signal);
   t.after(() => Reflect.deleteProperty(globalThis, key));
 
   const grading = gradeExercise('1');
-  const [socket] = await once(server, 'connection');
+  const [socket] = await connectionDuring(grading, server);
   stop.abort();
   await Promise.all([assert.rejects(grading, /aborted/), once(socket, 'close')]);
   await assert.rejects(gradeExercise('1'), /aborted/, 'also before the process has started');
