@@ -1,5 +1,13 @@
+import { pageQuestions } from '../questions/check';
 import { exercise4 } from '../questions/exercise-4';
-import { testAnswers } from './test-answers';
+import { SLOW_QUESTIONS, testModelAndWrongAnswers, testUnusualAnswers } from './test-answers';
 
-// Each runs on a real PostgreSQL, and 4.1 runs sixteen tests there.
-for (const question of exercise4) testAnswers(question);
+for (const question of pageQuestions) {
+  if (SLOW_QUESTIONS.includes(question.id)) testUnusualAnswers(question);
+}
+
+// Each answer to exercise 4 starts a real PostgreSQL, and an answer to 4.1 runs on sixteen importers.
+for (const question of exercise4) {
+  testModelAndWrongAnswers(question);
+  testUnusualAnswers(question);
+}

@@ -7,9 +7,19 @@ import { pageQuestions } from '../questions/check';
 import { judgeCells } from '../runner/judge-cells';
 import { answers } from './answers';
 import { mutants } from './mutants';
-import { IMPORTS, judged, modelOf, testAnswers } from './test-answers';
+import {
+  IMPORTS,
+  judged,
+  modelOf,
+  SLOW_QUESTIONS,
+  testModelAndWrongAnswers,
+  testUnusualAnswers,
+} from './test-answers';
 
-for (const question of pageQuestions) testAnswers(question);
+for (const question of pageQuestions) {
+  testModelAndWrongAnswers(question);
+  if (!SLOW_QUESTIONS.includes(question.id)) testUnusualAnswers(question);
+}
 
 test('a grade says what the checks say', async () => {
   const asked = pageQuestions.filter(({ id }) => id.startsWith('2.'));
@@ -28,9 +38,9 @@ test('a grade says what the checks say', async () => {
   }
 });
 
-/** Slips that leave the answer right. */
+/** These mutations leave the answer right, for the reason that is given with each. */
 const RIGHT_TOO: Record<string, string> = {
-  'return false; → ': 'whoever gets no answer takes it for a no',
+  'return false; → ': 'callers treat undefined as false',
   'this.version += 1; → this.version += 1 + 1;': 'a version only has to change',
 };
 
@@ -38,9 +48,9 @@ const RIGHT_TOO: Record<string, string> = {
 const WITHOUT_MUTANTS = ['1.5', '1.7', '2.1', '2.6', '3.1', '3.3', '3.4', '3.5'];
 
 /** The declaration of the model answer, without the rest of its cell. */
-function declarationOf(question: Question): string {
+function declarationOf(question: Question, cell = modelOf(question)): string {
   const start = `^(class|async function|const) ${question.answer}\\b`;
-  const [found] = new RegExp(`${start}(.*;$|[^]*?^})`, 'm').exec(modelOf(question)) ?? [];
+  const [found] = new RegExp(`${start}(.*;$|[^]*?^})`, 'm').exec(cell) ?? [];
   assert.ok(found, `The model answer to ${question.id} wasn't found in its cell.`);
   return found;
 }
@@ -58,4 +68,6 @@ for (const question of pageQuestions) {
 
 test("a model answer that can't be found is an error", () => {
   assert.throws(() => declarationOf({ ...pageQuestions[0], answer: 'missing' }), /missing/);
+  // The cell may also exist, but declare the answer in a form that `declarationOf` doesn't know.
+  assert.throws(() => declarationOf(pageQuestions[0], 'let scenario1 = 1;'), /1\.1 wasn't found/);
 });

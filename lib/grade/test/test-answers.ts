@@ -14,17 +14,18 @@ const solutions = readdirSync(folder)
   .filter((name) => name.endsWith('.ipynb'))
   .flatMap((name) => codeCells(readFileSync(path.join(folder, name), 'utf8')));
 
-/** What answers need of the cells above them. */
+/** The imports that the answers expect from the cells above them. */
 export const IMPORTS = `import assert from 'node:assert/strict';
 import {
   type AccountStorage, FakeClock, notAttempted, ProtectedAccount, type StorageAnswer,
 } from '../lib'`;
 
-/** The cell with a solution's answer, as a learner would have it. */
+/** Returns the source of the solution's cell that holds the model answer. */
 export function modelOf(question: Question): string {
   return cellWith(question, solutions);
 }
 
+/** Returns the source that declares a question's answer, and throws if there is none. */
 export function cellWith({ answer }: Question, sources: string[]): string {
   const declaration = new RegExp(`^(const|class|function\\*|async function) ${answer}\\b`, 'm');
   const cell = sources.find((source) => declaration.test(source));
@@ -32,27 +33,45 @@ export function cellWith({ answer }: Question, sources: string[]): string {
   return cell;
 }
 
+/** Runs a cell as a notebook would, and returns the verdict on the answer that it defines. */
 export async function judged(question: Question, source: string) {
   const cells = new Cells(folder);
   await cells.run(compileCell(IMPORTS));
-  await cells.run(compileCell(source)).catch(() => {}); // its last lines may use what's broken
+  // The end of a cell may call a wrong answer and throw, but the answer is defined by then.
+  await cells.run(compileCell(source)).catch(() => {});
   return judge(question, cells.names[question.answer]);
 }
 
-export function testAnswers(question: Question): void {
-  const { id } = question;
-  test(`${id} takes unusual right answers, and says what's wrong with wrong ones`, async () => {
-    const { right, wrong } = answers[id];
-    for (const source of [modelOf(question), ...right]) {
-      const { result, message } = await judged(question, source);
-      assert.equal(result, 'passed', `${message}\n${source}`);
-    }
-    for (const [from, to, says] of wrong) {
+/**
+ * Judging a right answer to these questions takes up to a second, because the check has to try every
+ * case. Their unusual right answers are therefore tested only by `npm run test:all`.
+ */
+export const SLOW_QUESTIONS = ['2.5', '2.8', '3.2', '3.6', '3.8'];
+
+async function assertPasses(question: Question, source: string): Promise<void> {
+  const { result, message } = await judged(question, source);
+  assert.equal(result, 'passed', `${message}\n${source}`);
+}
+
+/** Registers a test that the model answer passes, and that each wrong answer gets its feedback. */
+export function testModelAndWrongAnswers(question: Question): void {
+  test(`${question.id} accepts the model answer, and explains what is wrong with wrong ones`, async () => {
+    await assertPasses(question, modelOf(question));
+    for (const [from, to, feedback] of answers[question.id].wrong) {
       const source = modelOf(question).replace(from, () => to);
-      assert.notEqual(source, modelOf(question), `There's no ${from} in the solution.`);
+      assert.notEqual(source, modelOf(question), `The model answer doesn't contain ${from}.`);
       const { result, message } = await judged(question, source);
       assert.equal(result, 'failed', source);
-      assert.ok(message.includes(says), `${message}\n${source}`);
+      assert.ok(message.includes(feedback), `${message}\n${source}`);
     }
+  });
+}
+
+/** Registers a test that right answers pass although they differ from the model answer. */
+export function testUnusualAnswers(question: Question): void {
+  const { right } = answers[question.id];
+  test(`${question.id} accepts unusual right answers`, async () => {
+    assert.ok(right.length > 0, `Add an unusual right answer to ${question.id} to test/answers.`);
+    for (const source of right) await assertPasses(question, source);
   });
 }
