@@ -54,6 +54,8 @@ export function directoryWith(t: TestContext, files: Files): string {
  */
 export function runGrade(directory: string, args: string[], { command = COMMAND, env = {} } = {}) {
   const run = spawnSync(process.execPath, [command, ...args], {
+    // npm runs a command in the course's root, and passes the user's directory as INIT_CWD.
+    cwd: path.resolve(command, path.relative(COMMAND, LIBRARY_ROOT)),
     encoding: 'utf8',
     env: { ...process.env, INIT_CWD: directory, ...env },
   });
