@@ -1,78 +1,68 @@
-import sumBy from 'lodash/sumBy';
 import path from 'node:path';
 import { preparePrograms } from '../../real/servers/programs';
 import { type Question, REPLACE_STUB } from '../checks/question';
+import { type Grade, scoreQuestions } from '../score';
 import { type Cell, isBlank, questionsOf } from './cells';
 import { entryAt } from './entries';
-import { explain, type Explained } from './explain';
-import { judgeCells } from './judge-cells';
+import { explain, type Explained, judgeCells } from './judge-cells';
 import { parseNotebook, sourceOf } from './read-notebook';
 import { withScratch } from './scratch';
 import { cellsOf, stage, type Submission } from './submission';
 
-/** What a saved notebook has earned. */
-export interface Grade {
-  points: number;
-  of: number;
-  questions: GradedQuestion[];
-}
+/** The grade of a saved notebook, in which every score has an explanation. */
+export type NotebookGrade = Grade<Explained>;
 
-export interface GradedQuestion extends Explained {
-  id: string;
-  title: string;
-  points: number;
-  of: number;
-}
-
-/** @throws why the notebook can't be graded */
-export function gradeNotebook(file: string): Promise<Grade> {
+/** Returns the grade of a saved notebook, or rejects with the reason why it can't be graded. */
+export function gradeNotebook(file: string): Promise<NotebookGrade> {
   return gradeUnlessAborted(file);
 }
 
-/** Separate from `gradeNotebook`, to which `map` would pass an index as the signal. */
-export async function gradeUnlessAborted(file: string, signal?: AbortSignal): Promise<Grade> {
+/**
+ * Works like `gradeNotebook`, but stops when the signal is aborted. It is a separate function
+ * because `files.map(gradeNotebook)` would pass an index as the signal.
+ */
+export async function gradeUnlessAborted(
+  file: string,
+  signal?: AbortSignal,
+): Promise<NotebookGrade> {
   const entry = entryAt(path.resolve(file));
   if (entry.kind === 'unreadable') throw new Error(entry.reason);
-  if (entry.kind === 'directory') throw new Error("it's a directory");
+  if (entry.kind === 'directory') throw new Error('it is a directory instead of a notebook');
   return withScratch(async (scratch) =>
     gradeSubmission(await stage(entry, file, scratch), { signal }),
   );
 }
 
 interface GradingOptions {
-  /** Is awaited before any time limit starts, if an answer needs PostgreSQL. */
+  /** Installs PostgreSQL if an answer needs it. It finishes before any time limit starts. */
   prepare?: () => Promise<void>;
   signal?: AbortSignal;
 }
 
+/** Returns the grade of a staged notebook, or rejects with the reason why it can't be graded. */
 export async function gradeSubmission(
   submission: Submission,
   { prepare = preparePostgres, signal }: GradingOptions,
-): Promise<Grade> {
+): Promise<NotebookGrade> {
   const { exercises, directory } = submission;
   const cells = await cellsOf(submission);
   const asked = exercises.flatMap(questionsOf);
-  // Every clone has all four exercises. One that's untouched mustn't cost a download and a server.
+  // Every clone contains all four exercises, so an untouched exercise is graded without running it,
+  // which avoids downloading and starting a server for nothing.
   if (asked.every((question) => isBlank(cells, question))) return blankGrade(asked, cells);
   if (exercises.some(({ number }) => number === EXERCISE_ON_POSTGRES)) await prepare();
   const limitMs = Math.max(...exercises.map(({ timeLimitSeconds }) => timeLimitSeconds)) * 1_000;
-  return gradeOf(asked, await judgeCells(cells, asked, directory, limitMs, signal));
+  const verdicts = await judgeCells(cells, asked, directory, limitMs, signal);
+  return scoreQuestions(asked, ({ id }) => verdicts[id]);
 }
 
-/** A question earns all of its points or none. */
-export function gradeOf(asked: Question[], verdicts: Record<string, Explained>): Grade {
-  const questions = asked.map(({ id, title, points: of }) => {
-    const { result, ...explanation } = verdicts[id];
-    return { id, title, result, points: result === 'passed' ? of : 0, of, ...explanation };
-  });
-  return { points: sumBy(questions, 'points'), of: sumBy(questions, 'of'), questions };
-}
-
+/** Installs PostgreSQL if it is missing, and throws if that fails. */
 export async function preparePostgres(): Promise<void> {
   const [problem] = await preparePrograms(['postgres']);
   if (problem) throw new Error(problem);
 }
 
+/** Returns the source of each code cell in a notebook's JSON text. */
 export function codeCells(text: string): string[] {
   const { cells } = parseNotebook(text);
   return cells.filter(({ cell_type }) => cell_type === 'code').map(sourceOf);
@@ -80,11 +70,10 @@ export function codeCells(text: string): string[] {
 
 const EXERCISE_ON_POSTGRES = '4';
 
-function blankGrade(asked: Question[], cells: Cell[]): Grade {
+function blankGrade(asked: Question[], cells: Cell[]): NotebookGrade {
   const blank: Explained = {
     result: 'not attempted',
     message: REPLACE_STUB,
   };
-  const verdicts = asked.map((question) => [question.id, explain(question, blank, cells, [])]);
-  return gradeOf(asked, Object.fromEntries(verdicts));
+  return scoreQuestions(asked, (question) => explain(question, blank, cells, []));
 }
