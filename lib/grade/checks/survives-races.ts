@@ -95,11 +95,10 @@ async function search<Resource extends object>(
   const jobs = mapValues(clients, (client) => jobOf(answer, client));
   // This is always the latest run. `race` replays a counterexample last, so it describes that run.
   let run!: Run;
-  let judged = 0;
   const isExempt = () =>
     names.some((name) => clients[name].losesNothing && run.watchedClients[name].hasLostMessage);
 
-  const { counterexample, cutRun, exhausted } = await race({
+  const { counterexample, cutRun, exhausted, sometimes } = await race({
     shared: {
       storage: inMemory(() => {
         const fresh = resource();
@@ -126,16 +125,18 @@ async function search<Resource extends object>(
     atEnd: {
       'the result is correct': ({ storage }, { returned }) => {
         if (isExempt()) return true;
-        judged += 1;
         run.violation ??= describeViolation(storage, returned);
         return !run.violation;
       },
     },
+    // `race` counts each ordering once, whereas a property also sees the runs that it repeats.
+    sometimes: { judged: () => !isExempt() },
     maxOrderings: MAX_ORDERINGS,
     maxMs: Infinity,
     onProgress: () => {},
   });
 
+  const { judged } = sometimes;
   const failingRun = counterexample ?? cutRun;
   if (!failingRun) return { judged, exhausted };
   const effect = run.violation ?? describeEnd(failingRun);

@@ -23,21 +23,20 @@ function raceWithRequests(count: number): Race<Log> {
   };
 }
 
-// Two clients with n requests each have (2n choose n) orderings. The verdict's count is slightly
-// higher, because it includes the runs that `race` repeats to confirm that they are deterministic.
+// Two clients with n requests each have (2n choose n) orderings.
 const SIX_ORDERINGS = raceWithRequests(2);
 const OVER_THE_LIMIT = raceWithRequests(8); // It has 12,870 orderings.
 
 test('a complete search says that it tried all orderings', async () => {
   const { result, message } = await survivesRaces(SIX_ORDERINGS, SIX_ORDERINGS)(appendEntries);
   assert.equal(result, 'passed');
-  assert.match(message, /^Your code produced the correct result in all 1\d orderings\.$/);
+  assert.match(message, /^Your code produced the correct result in all 12 orderings\.$/);
 });
 
 test('a search that stops at its limit in any one race does not claim all orderings', async () => {
   const check = survivesRaces(SIX_ORDERINGS, OVER_THE_LIMIT, SIX_ORDERINGS);
   const { result, message } = await check(appendEntries);
   assert.equal(result, 'passed');
-  assert.match(message, /in the 5,0\d\d simplest orderings\..* the check stopped at its limit\.$/);
+  assert.match(message, /in the 5,012 simplest orderings\..* the check stopped at its limit\.$/);
   assert.doesNotMatch(message, /\ball\b/);
 });
