@@ -1,9 +1,8 @@
 export { dataTable } from './data-table';
-export { chart } from './chart';
+export { chart, lineChart, violationChart } from './chart';
 export { explore } from './explore';
 export { figure, type FigureName } from './figures';
 export { flowchart, type FlowchartQuestion } from './flowchart';
-export { lineChart, violationChart } from './simple-charts';
 export { playScheduler } from './play-scheduler';
 export type { Shown } from './shown';
 export { stepTable } from './step-table';
