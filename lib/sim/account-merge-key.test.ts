@@ -58,7 +58,7 @@ test('a summary counts the same as playing each ordering', () => {
   }
 });
 
-// The figures are those of the explorer of commit 3f904b6, which shares no code with this one.
+// The figures are those of the prototype's explorer, which shares no code with this one.
 test('five clients with five pauses have 2.6 trillion orderings, in few states', () => {
   const letters = { A: 3, B: 3, C: 3, D: 3, E: 3, P: 5 };
   const counts = (['NONE', 'WRITES_ONLY', 'READS_AND_WRITES'] as const).map((storage) => {

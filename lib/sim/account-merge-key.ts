@@ -1,58 +1,109 @@
+// Makes it possible to count orderings without running each of them.
+//
+// Many orderings lead to runs that behave in the same way from then on. A merge key is a string
+// that is equal for such runs, so a search can continue just one of them and reuse its counts. The
+// more details a key can safely omit, the fewer runs remain. Five clients with five pauses have
+// 2.6 trillion orderings, but fewer than 20,000 keys.
 import type { AccountRun } from './account-run';
 import { ProtectedAccount } from './storage';
 import type { Letters } from '../explore/world';
 
 /**
- * Equal for two runs that can go on in the same ways, as far as lost updates are concerned. It makes counting millions of
- * times faster: a run with five clients and five pauses has 2.6 trillion orderings.
+ * Returns a string that is equal for two runs only if the same number of their continuations lose
+ * an update. Use it as the `mergeKey` of an `accountWorld` that has too many orderings to run.
  *
- * What it leaves out: how many requests were refused, which client is which, and what the clock shows. It suits the
- * storages that have a name, not your own.
+ * The key omits the number of rejections, the time on the clock and the clients' names, so it
+ * doesn't suit a property that depends on those. It is correct for the built-in fencing modes, but
+ * not for a rule or a storage service of your own.
+ *
+ * @param left the number of times that each letter is still to come.
+ *
+ * @example
+ * const letters = { A: 3, B: 3, C: 3, D: 3, P: 3 };
+ * explore({ ...accountWorld({ storage: 'NONE', letters }), mergeKey: accountMergeKey });
  */
 export function accountMergeKey(run: AccountRun, left: Letters): string {
-  if (!run.lostUpdate) return futureKey(run, left, true);
-  // A lost update stays lost: all that matters now is in how many ways the run can go on.
+  if (!run.lostUpdate) return runKey(run, left, { tracksLostUpdates: true });
+  // A lost update stays lost, so only the number of possible continuations still matters.
   return `lost ${Object.values(left).sort((a, b) => a - b)}`;
 }
 
 /**
- * Equal for two runs whose further requests get the same answers.
- *
- * @param withLosses and whose further writes lose the same updates.
+ * Returns a string that is equal for two runs only if their remaining requests are accepted and
+ * rejected in the same way. Unlike `accountMergeKey`, it ignores whether updates are lost.
  */
-export function futureKey(run: AccountRun, left: Letters, withLosses: boolean): string {
+export function rejectionMergeKey(run: AccountRun, left: Letters): string {
+  return runKey(run, left, { tracksLostUpdates: false });
+}
+
+/** What the key records about a client. Each client is in the first state that applies to it. */
+type ClientState =
+  /** Storage has accepted its write, so its remaining letters do nothing. */
+  | 'done'
+  /** It is at the start of its job, so any earlier attempt no longer matters. */
+  | 'new'
+  /** Its token is stale and its next request is fenced, so that request will be rejected. */
+  | 'rejected'
+  /** Its last letter is an unfenced read, whose result it will discard when it retries. */
+  | 'lastRead'
+  /** Its token is stale, but its next step isn't fenced, so it will only fail later. */
+  | 'stale'
+  /** It holds the current lease. */
+  | 'holder'
+  /** It has no valid lease, but storage would still accept its token. */
+  | 'expired';
+
+/** Joins the number of pauses left, the time left on the lease, and a description of each client. */
+function runKey(
+  run: AccountRun,
+  left: Letters,
+  { tracksLostUpdates }: { tracksLostUpdates: boolean },
+): string {
   const { storage, convention } = run.options;
-  const lease = run.lock.current();
-  const restMs = lease ? lease.expiresAtMs - run.clock.nowMs() : 0;
-  const highest = run.storage instanceof ProtectedAccount ? run.storage.highestToken : 0;
   const comparesTokens = storage !== 'NONE' && storage !== 'VERSION';
-  const readsMatter = withLosses || storage === 'VERSION';
-  // Clients that continue do so in the order of their names, also those without letters.
+  // An outdated read leads to a lost update or, if storage compares versions, to a rejection.
+  const readsMatter = tracksLostUpdates || storage === 'VERSION';
   const continues = convention === 'continue';
 
-  const clients: { token: number; state: string }[] = [];
+  const clients: { token: number; description: string }[] = [];
   for (const name in left) {
     if (name === 'P') continue;
-    const { next = 0, done = false, lease: own, lastRead } = run.clients[name] ?? {};
+    const { next, done, lease, lastRead } = run.clients[name] ?? { next: 0 };
+    // A client without letters can affect the result only by continuing its job at the end.
     if (left[name] === 0 && (done || !continues)) continue;
-    const step = run.steps[next];
-    const isChecked = step === 'write' || (step === 'read' && storage === 'READS_AND_WRITES');
-    const isOld = (own?.token ?? 0) < highest;
-    let state = `${continues ? name : ''}${left[name]}`;
-    let token = 0;
-    if (done) state += 'done';
-    else if (next === 0) state += 'new';
-    else if (isOld && isChecked) state += 'refused';
-    else if (step === 'read' && !isChecked && left[name] === 1 && !continues) state += 'looks';
-    else if (isOld) state += `old${next}`;
-    else {
-      state += own && own.token === lease?.token ? `holds${next}` : `late${next}`;
-      if (readsMatter && lastRead?.included === run.included) state += 'fresh';
-      if (comparesTokens) token = own?.token ?? 0;
-    }
-    clients.push({ token, state });
+
+    const state = stateOf(run, name, left[name]);
+    const canStillWrite = state === 'holder' || state === 'expired';
+    // Clients are interchangeable unless they continue, which they do in the order of their names.
+    let description = `${continues ? name : ''}${left[name]}${state}`;
+    if (canStillWrite || state === 'stale') description += next;
+    // A read is fresh if it includes every deposit that is in the balance now.
+    if (canStillWrite && readsMatter && lastRead?.included === run.included) description += 'fresh';
+    clients.push({ token: canStillWrite && comparesTokens ? (lease?.token ?? 0) : 0, description });
   }
-  // Of the tokens that the storage still lets in, only the order matters.
-  clients.sort((a, b) => a.token - b.token || (a.state < b.state ? -1 : 1));
-  return clients.reduce((key, { state }) => `${key} ${state}`, `${left.P} ${restMs}`);
+  // Storage only compares tokens with each other, so the key keeps their order but not their values.
+  clients.sort((a, b) => a.token - b.token || (a.description < b.description ? -1 : 1));
+
+  const currentLease = run.lock.current();
+  const leaseLeftMs = currentLease ? currentLease.expiresAtMs - run.clock.nowMs() : 0;
+  return `${left.P} ${leaseLeftMs} ${clients.map(({ description }) => description).join(' ')}`;
+}
+
+function stateOf(run: AccountRun, name: string, stepsLeft: number): ClientState {
+  const { next, done, lease } = run.clients[name] ?? { next: 0 };
+  if (done) return 'done';
+  if (next === 0) return 'new';
+
+  const { storage, convention } = run.options;
+  const step = run.steps[next];
+  const isFenced = step === 'write' || (step === 'read' && storage === 'READS_AND_WRITES');
+  // The highest token stays 0 in the modes that don't compare tokens, so no token is stale there.
+  const highestToken = run.storage instanceof ProtectedAccount ? run.storage.highestToken : 0;
+  const isStale = (lease?.token ?? 0) < highestToken;
+  if (isStale && isFenced) return 'rejected';
+  if (step === 'read' && !isFenced && stepsLeft === 1 && convention !== 'continue') {
+    return 'lastRead';
+  }
+  if (isStale) return 'stale';
+  return lease && lease.token === run.lock.current()?.token ? 'holder' : 'expired';
 }

@@ -1,85 +1,94 @@
-import { accountMergeKey, futureKey } from './account-merge-key';
+// The statistics that `npm run explore` prints. They cover every ordering, but are computed with
+// merge keys (see account-merge-key.ts), so most orderings are never run.
+import { accountMergeKey, rejectionMergeKey } from './account-merge-key';
 import { AccountRun } from './account-run';
 import { type Fold, foldOrderings, lengthOf } from '../explore/orderings';
 import type { Fencing } from './storage';
 import type { Convention, LockOrStorage, TraceRow } from './trace';
 import { type Letters, ModelError } from '../explore/world';
 
+/** The fencing mode, convention and letters whose orderings are counted. */
 export interface AccountSetting {
   storage: Fencing;
   convention: Convention;
   letters: Letters;
 }
 
-/** All orderings of an account, summed up. */
+/** Statistics about all orderings of one setting. */
 export interface AccountSummary {
   orderings: bigint;
-  /** The orderings that lose an update. */
+  /** The number of orderings that lose an update. */
   lost: bigint;
-  /** The jobs that are done within their letters, over all orderings. */
+  /** The number of jobs that finish before their ordering ends, summed over all orderings. */
   finished: bigint;
-  /** The orderings in which the storage refuses something. */
+  /** The number of orderings in which storage rejects a request. */
   refused: bigint;
-  /** The first ordering in the alphabet that loses an update. */
+  /** The alphabetically first ordering that loses an update. */
   first?: string;
-  /** The fewest letters that lose one if the run ends there. */
+  /** The shortest prefix of an ordering that loses an update if the run ends there. */
   shortest?: string;
-  /** The chance of a loss, as a fraction, if each next letter is equally likely. */
+  /**
+   * The probability of a lost update, such as `1/8`, if each possible next letter is equally
+   * likely.
+   */
   probability: string;
-  /** How many merged states it took. */
+  /** The number of distinct states that the count visited. */
   states: number;
 }
 
-/** About a minute's work. */
-const MOST_STATES = 1_500_000;
-/** The least common multiple of 1 to 11: ten clients and the pause. */
-const DIVISIBLE_BY_CHOICES = 27_720n;
+/** Visiting this many states takes about a minute. */
+const MAX_STATES = 1_500_000;
+/**
+ * The least common multiple of 1 to 11. A step has at most 11 choices: ten clients and the pause.
+ */
+const LCM_OF_CHOICES = 27_720n;
 
 /**
- * Counts twice, since each count can merge states that the other must keep apart.
+ * Returns the statistics of all orderings. Lost updates and rejections are counted in separate
+ * passes, because each pass can merge states that the other has to distinguish.
  *
- * @throws ModelError if there are too many states.
+ * @throws ModelError if there are more than `maxStates` states.
  */
-export function summarizeAccount(
-  setting: AccountSetting,
-  mostStates = MOST_STATES,
-): AccountSummary {
+export function summarizeAccount(setting: AccountSetting, maxStates = MAX_STATES): AccountSummary {
   let states = 0;
   const count = <Result>(fold: Fold<Result>): Result =>
     foldOrderings(setting.letters, {
       ...fold,
       branch(results, prefix) {
-        if (++states > mostStates) {
+        if (++states > maxStates) {
           throw new ModelError(
-            `Not counted: it has more than ${mostStates.toLocaleString('en-GB')} states.`,
+            `The orderings can't be counted, because they lead to more than ${maxStates.toLocaleString('en-GB')} states. Use fewer clients or pauses.`,
           );
         }
         return fold.branch(results, prefix);
       },
     });
 
-  const found: Pick<AccountSummary, 'first' | 'shortest'> = {};
-  const certain = DIVISIBLE_BY_CHOICES ** BigInt(lengthOf(setting.letters));
-  const { orderings, lost, chance } = count(losses(setting, certain, found));
-  const { finished, refused } = count(answers(setting));
+  const examples: Pick<AccountSummary, 'first' | 'shortest'> = {};
+  const denominator = LCM_OF_CHOICES ** BigInt(lengthOf(setting.letters));
+  const { orderings, lost, chance } = count(lostUpdateFold(setting, denominator, examples));
+  const { finished, refused } = count(requestFold(setting));
   return {
     orderings,
     lost,
     finished,
     refused,
-    ...found,
-    probability: fraction(chance, certain),
+    ...examples,
+    probability: fraction(chance, denominator),
     states,
   };
 }
 
-/** Plays some letters, and lets every client of the setting finish, also those that had none of them. */
+/**
+ * Runs an ordering, which may be incomplete, and returns the finished run. Every client of the
+ * setting finishes its job, even if it doesn't appear in the ordering.
+ */
 export function playToEnd(
   setting: AccountSetting,
-  prefix: string,
+  ordering: string,
   rows?: TraceRow<LockOrStorage>[],
 ): AccountRun {
-  const run = play(setting, prefix, rows);
+  const run = play(setting, ordering, rows);
   for (const name in setting.letters) if (name !== 'P') run.client(name);
   run.finish();
   return run;
@@ -87,31 +96,36 @@ export function playToEnd(
 
 function play(
   setting: AccountSetting,
-  prefix: string,
+  ordering: string,
   rows?: TraceRow<LockOrStorage>[],
 ): AccountRun {
   const run = new AccountRun(setting, rows);
-  for (const letter of prefix) run.step(letter);
+  for (const letter of ordering) run.step(letter);
   return run;
 }
 
-/** @param certain a chance of 1, as a number that every choice on the way divides. */
-function losses(
+/**
+ * Counts the orderings that lose an update, and writes the first and the shortest to `examples`.
+ *
+ * @param denominator the value of `chance` that stands for a probability of 1. It is divisible by
+ *   the number of choices at every step, so that all divisions are exact.
+ */
+function lostUpdateFold(
   setting: AccountSetting,
-  certain: bigint,
-  found: Pick<AccountSummary, 'first' | 'shortest'>,
+  denominator: bigint,
+  examples: Pick<AccountSummary, 'first' | 'shortest'>,
 ): Fold<{ orderings: bigint; lost: bigint; chance: bigint }> {
   return {
     key: (prefix, left) => accountMergeKey(play(setting, prefix), left),
     leaf(ordering) {
       if (!playToEnd(setting, ordering).lostUpdate) return { orderings: 1n, lost: 0n, chance: 0n };
-      found.first ??= ordering;
-      found.shortest ??= ordering;
-      return { orderings: 1n, lost: 1n, chance: certain };
+      examples.first ??= ordering;
+      examples.shortest ??= ordering;
+      return { orderings: 1n, lost: 1n, chance: denominator };
     },
     branch(results, prefix) {
-      const isShorter = prefix.length < (found.shortest?.length ?? Infinity);
-      if (isShorter && playToEnd(setting, prefix).lostUpdate) found.shortest = prefix;
+      const isShorter = prefix.length < (examples.shortest?.length ?? Infinity);
+      if (isShorter && playToEnd(setting, prefix).lostUpdate) examples.shortest = prefix;
       return {
         orderings: sum(results.map(({ orderings }) => orderings)),
         lost: sum(results.map(({ lost }) => lost)),
@@ -121,28 +135,31 @@ function losses(
   };
 }
 
-/** Counts only what's still to come, so that runs with different pasts can be merged. */
-function answers(
+/**
+ * Counts finished jobs and rejections. The result for a prefix covers only the steps after it, so
+ * that runs with different histories can share a result.
+ */
+function requestFold(
   setting: AccountSetting,
 ): Fold<Pick<AccountSummary, 'orderings' | 'finished' | 'refused'>> {
-  /** After each letter of the prefix that's being followed. */
-  const soFar = [{ jobs: 0, refusals: 0 }];
-  const follow = (prefix: string): AccountRun => {
+  /** The totals after each step of the prefix that is being visited. */
+  const totalsAtDepth = [{ jobs: 0, refusals: 0 }];
+  const playAndRecord = (prefix: string): AccountRun => {
     const run = play(setting, prefix);
     const jobs = Object.values(run.clients).filter(({ done }) => done).length;
-    soFar[prefix.length] = { jobs, refusals: run.refusals };
+    totalsAtDepth[prefix.length] = { jobs, refusals: run.refusals };
     return run;
   };
   return {
-    key: (prefix, left) => futureKey(follow(prefix), left, false),
+    key: (prefix, left) => rejectionMergeKey(playAndRecord(prefix), left),
     leaf(ordering) {
-      const run = follow(ordering);
+      const run = playAndRecord(ordering);
       const { refusals } = run;
       run.finish();
       return { orderings: 1n, finished: 0n, refused: run.refusals > refusals ? 1n : 0n };
     },
     edge({ orderings, finished, refused }, { length }) {
-      const [before, after] = [soFar[length - 1], soFar[length]];
+      const [before, after] = [totalsAtDepth[length - 1], totalsAtDepth[length]];
       return {
         orderings,
         finished: after.jobs > before.jobs ? finished + orderings : finished,

@@ -1,9 +1,29 @@
+// Three ways to run the simulator: `runOrdering` runs one ordering, `AccountStory` lets you name
+// each step, and `accountWorld` lets the model checker run every ordering.
+//
+// The account starts at 100. Client A deposits 50 and client B deposits 10, each in three steps:
+// acquire the lock, read the balance, and write the new balance. A lease lasts 10 seconds.
 import { AccountRun } from './account-run';
 import type { AccountOptions, LockOrStorage, Step, Trace } from './trace';
 import type { Letters, World, WorldProperties } from '../explore/world';
 
 /**
- * Tells a run step by step. Two clients share an account that holds 100: A adds 50, B adds 10.
+ * Runs one ordering, and returns its trace. Each A, B or C makes that client take its next step,
+ * and each P is a pause of 15 seconds, which is longer than a lease. When the ordering ends, every
+ * unfinished client retries its job, or continues it if that is the `convention`.
+ *
+ * @example
+ * runOrdering('AAPBBBA', { storage: 'NONE' }).finalBalance; // 150, and not 160
+ */
+export function runOrdering(ordering: string, options: AccountOptions): Trace<LockOrStorage> {
+  const run = new AccountRun(options, []);
+  for (const letter of ordering) run.step(letter);
+  run.finish();
+  return run.trace();
+}
+
+/**
+ * Builds a run by naming each step. The account starts at 100, A deposits 50, and B deposits 10.
  *
  * @example
  * new AccountStory({ storage: 'NONE' })
@@ -20,19 +40,19 @@ export class AccountStory {
     this.run = new AccountRun(options, []);
   }
 
-  /** The client takes these steps, as far as it gets. */
+  /** Makes a client take these steps, and stops at the first that fails. Returns the story. */
   do(client: string, ...steps: Step[]): this {
     steps.every((step) => this.run.take(client, step));
     return this;
   }
 
-  /** The client stops, and time goes on. */
+  /** Pauses a client while the clock advances by `ms` milliseconds. Returns the story. */
   pause(client: string, ms: number): this {
     this.run.pause(client, ms);
     return this;
   }
 
-  /** Ends the story, and tells it. Every client that hasn't done its job starts over first. */
+  /** Lets every unfinished client finish as the `convention` says, and returns the run's trace. */
   trace(): Trace<LockOrStorage> {
     this.run.finish();
     return this.run.trace();
@@ -40,23 +60,12 @@ export class AccountStory {
 }
 
 /**
- * Runs one ordering. Each A, B or C is that client's next step, and a P lets 15 seconds pass. Then every client that
- * hasn't done its job starts over, or goes on if that's the `convention`.
- *
- * @example
- * runOrdering('AAPBBBA', { storage: 'NONE' }).finalBalance; // 150, and not 160
+ * Returns the account as a `World`, so that `explore` can test whether any ordering loses an
+ * update. It has two clients and two pauses, unless you pass other `letters`.
  */
-export function runOrdering(word: string, options: AccountOptions): Trace<LockOrStorage> {
-  const run = new AccountRun(options, []);
-  for (const letter of word) run.step(letter);
-  run.finish();
-  return run.trace();
-}
-
-/** Every ordering of two clients and two pauses, or of the letters you give it. */
 export function accountWorld(options: AccountOptions & { letters?: Letters }): World<AccountRun> & {
   always: WorldProperties<AccountRun>;
-  trace(word: string): Trace<LockOrStorage>;
+  trace(ordering: string): Trace<LockOrStorage>;
 } {
   const steps = options.steps?.length ?? 3;
   return {
@@ -64,9 +73,9 @@ export function accountWorld(options: AccountOptions & { letters?: Letters }): W
     start: () => new AccountRun(options),
     step: (run, letter) => run.step(letter),
     end: (run) => run.finish(),
-    // Not `atEnd`: programs spread this world, and replace its property under this name.
+    // This can't become `atEnd`, because programs copy this world and override its `always`.
     always: { 'no update is lost': (run) => !run.lostUpdate },
     progress: { 'a job is done': (run) => run.included !== '' },
-    trace: (word) => runOrdering(word, options),
+    trace: (ordering) => runOrdering(ordering, options),
   };
 }

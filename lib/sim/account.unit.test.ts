@@ -33,7 +33,7 @@ test('three clients lose as many updates as two independent models say', () => {
   assert.deepEqual(count('READS_AND_WRITES', 3), [369_600, 0]);
 });
 
-test('a lease is over at its expiry, and not a millisecond earlier', () => {
+test('a lease expires at expiresAtMs, and not a millisecond earlier', () => {
   const endingAfter = (ms: number) =>
     new AccountStory({ storage: 'NONE' })
       .do('A', 'acquire', 'read')
@@ -58,7 +58,7 @@ test('clients that continue lose 164, 110 and 0 updates', () => {
   );
 });
 
-test('refusals are counted, and a row says why as data', () => {
+test('rejections are counted, and a row records the stale token or version', () => {
   assert.deepEqual(
     scenario5().map(({ refused }) => refused),
     [0, 68, 178],
@@ -79,14 +79,14 @@ test('a P is the pause of the client that is in the middle of its job', () => {
   );
 });
 
-test("rows hold what the storage guards its balance with, also a learner's", () => {
+test("rows record the highest token or the version, also for a learner's own storage class", () => {
   assert.deepEqual(scenario(1, 'VERSION').rows.at(-1)!.storage, { balance: 160, version: 2 });
   const refuse = () => ({ kind: 'rejected' }) as const;
   const { rows } = scenario(1, () => ({ balance: 100, highest: 7, read: refuse, write: refuse }));
   assert.deepEqual(rows[0].storage, { balance: 100, highestToken: 7 });
 });
 
-test('a misspelt name is told the right ones', () => {
+test('the error for a misspelt name lists the valid names', () => {
   assert.throws(
     () => runOrdering('A', { storage: 'none' as never }),
     /Use one of NONE, WRITES_ONLY/,

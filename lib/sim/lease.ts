@@ -1,18 +1,23 @@
+// The lock service. It grants one lease at a time, and issues a fencing token with each.
 import type { FakeClock } from './clock';
 
-/** The right to act until `expiresAtMs`. */
+/** A lock that a client holds for a limited time. */
 export interface Lease {
+  /** The name of the client that acquired the lease. */
   holder: string;
-  /** The fencing token: larger with every grant. */
+  /** The fencing token. A later grant always has a higher token. */
   token: number;
+  /** The first moment at which the lease has expired. */
   expiresAtMs: number;
 }
 
+/** The reply to `acquire`: either a new lease, or who holds the lock and until when. */
 export type AcquireResult =
   { kind: 'granted'; lease: Lease } | { kind: 'held'; holder: string; expiresAtMs: number };
 
 /**
- * A lock that expires. It decides who may start, and sees nothing of what a holder does afterwards.
+ * A lock service that grants leases of `ttlMs` milliseconds. It never sees a client's reads or
+ * writes, so it can't stop a client that continues after its lease has expired.
  *
  * @example
  * const lock = new LeaseLockService(new FakeClock(), 10_000);
@@ -28,7 +33,10 @@ export class LeaseLockService {
     readonly ttlMs: number,
   ) {}
 
-  /** Grants the lock if it's free. A lease is over _at_ its `expiresAtMs`. */
+  /**
+   * Tries to acquire the lock, without waiting. Returns a lease with a new token if the lock is
+   * free, and otherwise the current holder.
+   */
   acquire(holder: string): AcquireResult {
     const current = this.current();
     if (current) return { kind: 'held', holder: current.holder, expiresAtMs: current.expiresAtMs };
@@ -37,27 +45,36 @@ export class LeaseLockService {
     return { kind: 'granted', lease: { ...this.lease } };
   }
 
-  /** Makes a live lease last `ttlMs` from now. It keeps its token. */
+  /**
+   * Extends a lease to `ttlMs` from now, and returns it with the same token. Returns `lost` if the
+   * lease has already expired or been released.
+   */
   renew(lease: Lease): { kind: 'renewed'; lease: Lease } | { kind: 'lost' } {
-    if (!this.lease || !this.isLive(lease)) return { kind: 'lost' };
+    if (!this.lease || !this.isValid(lease)) return { kind: 'lost' };
     this.lease.expiresAtMs = this.clock.nowMs() + this.ttlMs;
     return { kind: 'renewed', lease: { ...this.lease } };
   }
 
-  /** Gives the lock back. A late release can't remove the next holder's lock. */
+  /**
+   * Releases the lock. Returns `lost` and changes nothing if the lease is no longer valid, so that
+   * a late release can't remove the next holder's lease.
+   */
   release(lease: Lease): { kind: 'released' | 'lost' } {
-    if (!this.isLive(lease)) return { kind: 'lost' };
+    if (!this.isValid(lease)) return { kind: 'lost' };
     this.lease = undefined;
     return { kind: 'released' };
   }
 
-  /** Returns the lease that is valid now, if there is one. Callers only ever get copies, so they can't extend a lease. */
+  /**
+   * Returns the lease that is valid now, if there is one. The result is a copy, so that a caller
+   * can't extend the lease by assigning to it.
+   */
   current(): Lease | undefined {
     const { lease } = this;
     return lease && this.clock.nowMs() < lease.expiresAtMs ? { ...lease } : undefined;
   }
 
-  private isLive(lease: Lease): boolean {
+  private isValid(lease: Lease): boolean {
     return this.current()?.token === lease.token;
   }
 }

@@ -1,3 +1,4 @@
+// Turns the simulator's events into the sentences that timelines and tables show.
 import type { LockOrStorage, TraceEvent, TraceRow } from './trace';
 
 /** An event of the simulator, which always names its step. */
@@ -5,7 +6,7 @@ export type AccountEvent = TraceEvent<LockOrStorage> & Required<Pick<TraceEvent,
 
 type Sentence = Pick<TraceRow, 'says' | 'aside'>;
 
-/** Puts an event into words. */
+/** Returns the description of an event, without its subject, as in `reads 100`. */
 export function narrate(event: AccountEvent): Sentence {
   const { who, value, lease } = event;
   switch (event.step) {
@@ -42,6 +43,7 @@ export function narrate(event: AccountEvent): Sentence {
   }
 }
 
+/** Formats milliseconds as seconds, as in `1.5 s`. */
 export function seconds(ms = 0): string {
   return `${ms / 1_000} s`;
 }
@@ -65,7 +67,7 @@ function written({ value, overwrote = [] }: TraceEvent): Sentence {
   return { says: `writes ${value}, overwriting ${depositsOf(overwrote)}` };
 }
 
-/** Names the deposits of some clients, as in `B's deposit` or `A's and B's deposits`. */
+/** Returns a phrase for some clients' deposits, such as `B's deposit` or `A's and B's deposits`. */
 export function depositsOf(clients: readonly string[]): string {
   const owners = clients.map((client) => `${client}'s`).join(' and ');
   return `${owners} ${clients.length > 1 ? 'deposits' : 'deposit'}`;

@@ -1,52 +1,76 @@
-/** The answer to a request: what the account holds now, or a refusal. */
+// The storage service: an account with a balance, and the fencing modes that protect it.
+
+/**
+ * The reply to a read or a write. If storage accepts the request, the reply has the balance. If
+ * storage rejects it, the reply may have the token or version that the request was compared with.
+ */
 export type StorageAnswer =
   | { kind: 'accepted'; balance: number; version?: number }
   | { kind: 'rejected'; highestToken?: number; version?: number };
 
-/** An account that's read and written with a token beside each request. Write your own, or take `ProtectedAccount`. */
+/**
+ * A storage service that holds one balance, and receives a fencing token with each request. Use
+ * `ProtectedAccount`, or implement this interface yourself.
+ */
 export interface AccountStorage {
   readonly balance: number;
+  /** Returns the balance, or rejects the request. */
   read(token: number): StorageAnswer;
-  /** `lastRead` is the answer to the client's last read. A conditional write compares its version. */
+  /**
+   * Replaces the balance, or rejects the request.
+   *
+   * @param lastRead the reply to the client's last read. A conditional write compares its version.
+   */
   write(token: number, balance: number, lastRead: { version?: number }): StorageAnswer;
 }
 
-/** What a storage remembers. */
+/** The data that a `ProtectedAccount` keeps. */
 export interface Store {
   balance: number;
+  /** The highest fencing token that the rule has recorded, or 0 if it has recorded none. */
   highestToken: number;
+  /** The number of writes that have been accepted. */
   version: number;
 }
 
-/** Decides about a request. It may change what the store remembers. */
+/** Returns true to accept a request, or false to reject it. It may update the stored data. */
 export type StoreCheck = (store: Store, request: { token: number; version?: number }) => boolean;
 
-/** One check for reads, one for writes. */
+/** Decides which reads and which writes a `ProtectedAccount` rejects. */
 export interface StorageRule {
   read: StoreCheck;
   write: StoreCheck;
 }
 
-/** The whole mechanism of a fencing token: refuse a smaller one, remember the largest. */
+/** The whole mechanism of fencing: reject a lower token, and remember the highest. */
 const fence: StoreCheck = (store, { token }) => {
   if (token < store.highestToken) return false;
   store.highestToken = token;
   return true;
 };
-const pass: StoreCheck = () => true;
+const acceptAll: StoreCheck = () => true;
 
 const RULES = {
-  NONE: { read: pass, write: pass },
-  WRITES_ONLY: { read: pass, write: fence },
+  NONE: { read: acceptAll, write: acceptAll },
+  WRITES_ONLY: { read: acceptAll, write: fence },
   READS_AND_WRITES: { read: fence, write: fence },
-  VERSION: { read: pass, write: (store, { version }) => version === store.version },
+  VERSION: { read: acceptAll, write: (store, { version }) => version === store.version },
 } satisfies Record<string, StorageRule>;
 
-/** Which requests a storage checks, and for what. */
+/**
+ * A fencing mode, which is the name of a built-in `StorageRule`.
+ * - `NONE` accepts every request.
+ * - `WRITES_ONLY` rejects a write whose token is lower than that of an earlier write.
+ * - `READS_AND_WRITES` rejects a read or write whose token is lower than that of an earlier
+ *   request.
+ * - `VERSION` ignores tokens, and rejects a write if there has been another since the client's
+ *   read.
+ */
 export type Fencing = keyof typeof RULES;
 
 /**
- * The protected resource: it applies a request only if its rule lets it in. It doesn't know the lock service.
+ * An account that applies a request only if its rule accepts it. It never contacts the lock
+ * service, so the token is all that it knows about a client's lease.
  *
  * @example
  * const account = new ProtectedAccount(100, 'READS_AND_WRITES');
@@ -67,35 +91,43 @@ export class ProtectedAccount implements AccountStorage {
     }
   }
 
+  /** The current balance. */
   get balance(): number {
     return this.store.balance;
   }
 
-  /** The largest token that it has let in, as far as it checks them. */
+  /** The highest token among the fenced requests that were accepted, or 0 if there were none. */
   get highestToken(): number {
     return this.store.highestToken;
   }
 
-  /** What a picture shows beside it: the balance, and the number that guards it. */
+  /**
+   * Returns the values that a timeline shows: the balance, and the version or the highest token.
+   */
   contents(): Record<string, number> {
     const { balance, highestToken, version } = this.store;
     return this.rule === RULES.VERSION ? { balance, version } : { balance, highestToken };
   }
 
+  /** Returns the balance and its version, unless the rule rejects the read. */
   read(token: number): StorageAnswer {
-    return this.answer(this.rule.read(this.store, { token }));
+    return this.reply(this.rule.read(this.store, { token }));
   }
 
+  /**
+   * Replaces the balance and increments its version, unless the rule rejects the write. Returns a
+   * reply that says which happened.
+   */
   write(token: number, balance: number, lastRead: { version?: number } = {}): StorageAnswer {
     const accepted = this.rule.write(this.store, { token, version: lastRead.version });
     if (accepted) {
       this.store.balance = balance;
       this.store.version += 1;
     }
-    return this.answer(accepted);
+    return this.reply(accepted);
   }
 
-  private answer(accepted: boolean): StorageAnswer {
+  private reply(accepted: boolean): StorageAnswer {
     const { balance, highestToken, version } = this.store;
     return accepted
       ? { kind: 'accepted', balance, version }

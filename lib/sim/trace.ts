@@ -1,60 +1,73 @@
+// The options of a run, and the trace that records what happened in it. Timelines and tables are
+// drawn from traces, so the experiments on real servers describe their runs with these types too.
 import type { Lease } from './lease';
 import type { AccountStorage, Fencing, StorageRule } from './storage';
 
-/** A step of a client's job. If the lease is over, `check` and `renew` make the client start over. */
+/**
+ * One step of a client's job. In a `check`, the client confirms its lease by reading the clock. If
+ * a `check` or a `renew` finds that the lease has expired, the client retries its job.
+ */
 export type Step = 'acquire' | 'read' | 'check' | 'renew' | 'write';
 
-/** What a client that isn't done does once the ordering is used up: its whole job, or the rest of it. */
+/**
+ * What an unfinished client does when the ordering ends. With `start-over` it retries its whole
+ * job, and with `continue` it takes only its remaining steps.
+ */
 export type Convention = 'start-over' | 'continue';
 
+/** The storage service of a run, and the behaviour of its clients. */
 export interface AccountOptions {
-  /** A rule by its name, a rule of your own, or a function that makes a storage of your own. */
+  /** A fencing mode, a rule of your own, or a function that creates your own storage service. */
   storage: Fencing | StorageRule | (() => AccountStorage);
-  /** Each client's job: acquire, read and write, unless you say otherwise. */
+  /** The steps of each client's job. The default is acquire, read, write. */
   steps?: readonly Step[];
-  /** `start-over`, unless you say otherwise. */
+  /** What an unfinished client does when the ordering ends. The default is `start-over`. */
   convention?: Convention;
 }
 
-/** What the clients of an account, or the pods of an importer, send their requests to. */
+/** The two services that receive requests: the lock service and the storage service. */
 export type LockOrStorage = 'lock' | 'storage';
 
-/** One thing that happened, as data. */
+/** One step of a run, as data. */
 export interface TraceEvent<Resource extends string = string> {
+  /** The time at which the step began. */
   atMs: number;
-  /** A client's name, or `All`. */
+  /** The name of the client that took the step, or `All` if the step applies to every client. */
   who: string;
   step?: Step | 'release' | 'pause' | 'wait' | 'restart';
-  /** Whom the client asked: `lock`, `storage`, or any other resource. */
+  /** The service that received the request, such as `lock` or `storage`. */
   to?: Resource;
   /** The fencing token that the client sent, or was granted. */
   token?: number;
-  /** The balance that it read, or tried to write. */
+  /** The balance that the client read, or tried to write. */
   value?: number;
-  /** What the storage holds afterwards, such as `{ balance: 110, highestToken: 2 }`. */
+  /** The stored values after the step, such as `{ balance: 110, highestToken: 2 }`. */
   storage?: Readonly<Record<string, number | string>>;
-  /** The client's lease as it is from now on. */
+  /** The client's lease, if this step acquired, renewed or released it. */
   lease?: Lease;
   /** The lease that the client has to wait for. */
   heldBy?: Pick<Lease, 'holder' | 'expiresAtMs'>;
-  /** How much of its lease a `check` found left. */
+  /** The time that a `check` found to be left on the lease. */
   leftMs?: number;
-  /** A `check` or a `renew` found the lease over. */
+  /** A `check` or a `renew` found that the lease has expired. */
   expired?: boolean;
-  /** The client asks for the lock again, after a refusal or an expired lease. */
+  /** The client is retrying, because a request was rejected or its lease has expired. */
   startsOver?: boolean;
-  /** The client's lease was over when it sent this. */
+  /** The client's lease had already expired when it sent this request. */
   late?: boolean;
+  /** The service rejected the request. */
   refused?: boolean;
-  /** Why the storage refused, if its answer tells. */
+  /** The stale token or version for which storage rejected the request, if the reply shows it. */
   stale?: { what: 'token' | 'version'; sent?: number; current: number };
-  /** What this removed from the balance, such as `B's 10`. */
+  /** The updates that this write removed from the balance, such as `B's 10`. */
   lost?: string;
-  /** The clients whose updates those were. */
+  /** The clients whose updates this write removed. */
   overwrote?: readonly string[];
-  /** Nothing more happens here for a while. */
+  /** The client pauses at this step. */
   pauses?: boolean;
+  /** The length of the pause. */
   pauseMs?: number;
+  /** The failure that occurred in this step. */
   fault?: 'request lost' | 'reply lost' | 'crash';
   /** A sentence that says which property this step violates. The picture marks the step with a ring. */
   violation?: string;
@@ -66,31 +79,39 @@ export interface TraceEvent<Resource extends string = string> {
   leases?: readonly LeaseChange[];
 }
 
-/** With a `holder`, a lease begins or is renewed on the server named `lane`. Without one, the lease there ends. */
+/** A lease that begins, is renewed or ends on a server. */
 export interface LeaseChange {
+  /** The name of the server. */
   lane: string;
+  /** The client that acquires or renews the lease. It is absent if the lease ends. */
   holder?: string;
   expiresAtMs?: number;
   /** The lease ended because it expired, and not because it was released. */
   expired?: boolean;
 }
 
-/** An event with its sentence, which begins with who did it. The wording is for people, and may change. */
+/**
+ * An event with a description for people. The wording may change, so programs shouldn't parse it.
+ */
 export interface TraceRow<Resource extends string = string> extends TraceEvent<Resource> {
+  /** A sentence without its subject, which is `who`. An example is `reads 100`. */
   says: string;
-  /** What's worth adding, quietly. */
+  /** A detail that follows the sentence in fainter text, such as `until 11 s`. */
   aside?: string;
 }
 
-/** What happened, and how it ended. */
+/** The record of a run: each of its steps, and its result. */
 export interface Trace<Resource extends string = string> {
   rows: readonly TraceRow<Resource>[];
   finalBalance: number;
   /** An accepted update is missing from the balance. */
   lostUpdate: boolean;
-  /** How many requests the storage refused. */
+  /** The number of requests that storage rejected. */
   refusals: number;
-  /** The ordering that led here, as `runOrdering` takes it. A `?` stands for what no letter can say. */
+  /**
+   * The ordering of the run, which you can pass to `runOrdering`. A `?` marks a step of an
+   * `AccountStory` that has no letter, such as a pause that doesn't last 15 seconds.
+   */
   word: string;
   options: AccountOptions;
   /** The run's name, if it has one. */
