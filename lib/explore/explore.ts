@@ -1,56 +1,72 @@
+// The model checker's entry points. They enforce its limits, run the search and assemble the
+// result.
 import { checkMergeKey } from './check-merge-key';
 import { withIndependentRuns } from './independence';
-import { Model, type Property, unlessItThrows } from './model';
+import { Model, type Property, unlessWorldThrows } from './model';
 import { checkLetters, countOrderings, lengthOf } from './orderings';
-import { MOST_STEPS, search, type Tally } from './search';
+import { MAX_STEPS, search, type Tally } from './search';
 import { type Letters, ModelError, mustHold, type World, type WorldPropertyKind } from './world';
 
-/** What came of a world's properties in all its orderings. The counts are exact at any size. */
+/** The result of testing a world's properties in all its orderings. The counts are always exact. */
 export interface Exploration {
-  /** Every property is as it should be, and not just because nothing changes. */
+  /** The world has properties, all of them are satisfied, and its steps do change the state. */
   ok: boolean;
   orderings: bigint;
-  /** The orderings in which a property that must hold doesn't. */
+  /** The number of orderings that violate at least one property. */
   violations: bigint;
   properties: PropertyResult[];
-  /** Not every ordering was played: the result is only as good as the `mergeKey`. */
+  /** States were merged, so the result is correct only if the `mergeKey` is. */
   reliesOnMergeKey: boolean;
-  /** The smaller worlds in which the `mergeKey` gave the same counts as playing each ordering. */
+  /** The smaller worlds in which the `mergeKey` gave the same counts as running every ordering. */
   mergeKeyCheckedOn: Letters[];
-  /** No step changes the state. */
+  /** No step changes the state, so the result proves nothing. */
   changesNothing: boolean;
 }
 
+/** The result for one property. */
 export interface PropertyResult {
   kind: WorldPropertyKind;
   name: string;
+  /** It holds in every ordering or, for `sometimes` and `progress`, in at least one. */
   ok: boolean;
+  /** The number of orderings in which the property holds. */
   holdsIn: bigint;
+  /** The number of orderings in which the property doesn't hold. */
   failsIn: bigint;
-  /** The fewest letters that break an invariant, or after which the end can't be saved. Empty if the start does. */
+  /**
+   * The shortest sequence of steps that violates an invariant, or that makes a violation at the end
+   * unavoidable. It is empty if that is already so at the start.
+   */
   counterexample?: string;
-  /** For one under `always` that's true at the start and at every end: the fewest letters after which it's false. */
+  /**
+   * The shortest sequence of steps after which an `always` property is temporarily false, although
+   * it holds at the start and at the end of every ordering.
+   */
   falseOnTheWay?: string;
 }
 
-/** Counts as plain numbers. */
+/** The counts of a search, as ordinary numbers instead of BigInts. */
 export interface Count {
   orderings: number;
-  /** The orderings in which a property that must hold doesn't. */
+  /** The number of orderings that violate at least one property. */
   violations: number;
-  /** In how many orderings each property holds. A name's second use has its kind added: `sold (sometimes)`. */
+  /**
+   * The number of orderings in which each property holds. If two properties have the same name, the
+   * second has its kind appended, as in `sold (sometimes)`.
+   */
   yes: Record<string, number>;
 }
 
-/** What's played one by one in a few seconds. */
-const MOST_ORDERINGS = 1_000_000;
-/** Who asks for listing by name may wait longer, but not for hours. */
-const MOST_LISTED_ON_REQUEST = 1_000_000_000;
-/** The search recurses once for each letter. */
-const MOST_LETTERS = 3_000;
+/** Running this many orderings one by one takes a few seconds. */
+const MAX_ORDERINGS = 1_000_000;
+/** `countByListing` is an explicit request to run every ordering, so it gets a higher limit. */
+const MAX_LISTED_ORDERINGS = 1_000_000_000;
+/** The search recurses once for each step, so a much longer ordering would overflow the stack. */
+const MAX_ORDERING_LENGTH = 3_000;
 
 /**
- * Checks a world in all its orderings. `explore` does the same, and also shows the result.
+ * Tests a world's properties in all its orderings, and returns the counts and counterexamples.
+ * `explore` does the same, and also displays the result.
  *
  * @throws ModelError if the result couldn't be trusted, or would take too long.
  */
@@ -58,7 +74,7 @@ export function checkWorld<State>(world: World<State>): Exploration {
   const model = modelOf(world);
   const merge = world.mergeKey !== undefined;
   if (!merge)
-    limitListing(world.letters, Math.min(MOST_ORDERINGS, MOST_STEPS / lengthOf(world.letters)));
+    limitListing(world.letters, Math.min(MAX_ORDERINGS, MAX_STEPS / lengthOf(world.letters)));
 
   return withIndependentRuns(model, () => {
     const { tally, counterexamples } = search(model, { merge });
@@ -80,8 +96,10 @@ export function checkWorld<State>(world: World<State>): Exploration {
         falseOnTheWay,
       };
     });
-    const endsAlike = tally.holdsIn.every((count) => count === 0n || count === orderings);
-    const changesNothing = endsAlike && model.changesNothing();
+    const isSameInAllOrderings = tally.holdsIn.every(
+      (count) => count === 0n || count === orderings,
+    );
+    const changesNothing = isSameInAllOrderings && model.changesNothing();
     const ok = !changesNothing && properties.length > 0 && properties.every((each) => each.ok);
     return {
       ok,
@@ -95,14 +113,17 @@ export function checkWorld<State>(world: World<State>): Exploration {
   });
 }
 
-/** Plays every ordering from its start. */
+/** Runs every ordering from its start, ignoring any `mergeKey`, and returns the counts. */
 export function countByListing<State>(world: World<State>): Count {
   const model = modelOf(world);
-  limitListing(world.letters, MOST_LISTED_ON_REQUEST);
+  limitListing(world.letters, MAX_LISTED_ORDERINGS);
   return withIndependentRuns(model, () => countOf(model, search(model).tally));
 }
 
-/** Counts with a `mergeKey` that has tests of its own. For anybody else's world, take `checkWorld`. */
+/**
+ * Returns the counts of a merged search without validating the world or its `mergeKey`. It is meant
+ * for the course's own keys, which have tests. Use `checkWorld` for a learner's world.
+ */
 export function countByMerging<State>(world: World<State>): Count {
   const model = new Model(world);
   return countOf(model, search(model, { merge: true }).tally);
@@ -117,22 +138,28 @@ function modelOf<State>(world: World<State>): Model<State> {
       'This world has no letters, so nothing happens. Add some, as in `letters: { A: 2, B: 2 }`.',
     );
   }
-  if (length > MOST_LETTERS) {
-    throw new ModelError(`An ordering can have ${MOST_LETTERS} letters at most, not ${length}.`);
+  if (length > MAX_ORDERING_LENGTH) {
+    throw new ModelError(
+      `An ordering can have ${MAX_ORDERING_LENGTH} letters at most, but this world has ${length}. Lower the counts in \`letters\`.`,
+    );
   }
   return new Model(world);
 }
 
-function limitListing(letters: Letters, most: number): void {
+function limitListing(letters: Letters, limit: number): void {
   const count = countOrderings(letters);
-  if (count <= most) return;
+  if (count <= limit) return;
   const many = Number.isSafeInteger(count) ? count.toLocaleString('en-GB') : 'So many';
   throw new ModelError(
     `${many} orderings take too long to run. Use fewer letters, or add a \`mergeKey\`.`,
   );
 }
 
-/** A search of its own, since a property that's written for the end may throw on the way, or change the state. */
+/**
+ * Returns the shortest prefix after which an `always` property is false. This needs a separate
+ * search, because a property that was written for the final state may throw on an earlier state, or
+ * change it.
+ */
 function findFalseOnTheWay<State>(
   world: World<State>,
   { test }: Property<State>,
@@ -153,12 +180,14 @@ function findFalseOnTheWay<State>(
     mergeKey: world.mergeKey?.bind(world),
   });
   const merge = world.mergeKey !== undefined;
-  return unlessItThrows(() => search(model, { merge }).counterexamples[0]);
+  return unlessWorldThrows(() => search(model, { merge }).counterexamples[0]);
 }
 
 function countOf<State>(model: Model<State>, { orderings, violations, holdsIn }: Tally): Count {
   if (orderings > Number.MAX_SAFE_INTEGER) {
-    throw new ModelError(`${orderings} orderings don't fit a number. Count them with checkWorld.`);
+    throw new ModelError(
+      `This world has ${orderings} orderings, which is too many for an exact number. Use checkWorld, which counts with BigInts.`,
+    );
   }
   const yes = new Map<string, number>();
   model.properties.forEach(({ kind, name }, i) => {

@@ -31,7 +31,7 @@ function shop(
   };
 }
 
-/** Its state is the letters so far. */
+/** A world whose state is the ordering so far. */
 const diary = {
   start: () => ({ seen: '' }),
   step: (state: { seen: string }, letter: string) => (state.seen += letter),
@@ -82,7 +82,7 @@ test('one name under always and sometimes is two properties', () => {
   assert.deepEqual(countByListing(world).yes, { x: 1, 'x (sometimes)': 2 });
 });
 
-test('a key that forgets the letters left still counts rightly', () => {
+test('a key that forgets the letters left still gives correct counts', () => {
   const { orderings, violations, reliesOnMergeKey } = checkWorld({
     letters: { A: 1, B: 1 },
     start: () => ({ n: 0 }),
@@ -91,6 +91,22 @@ test('a key that forgets the letters left still counts rightly', () => {
     mergeKey: (state) => JSON.stringify(state),
   });
   assert.deepEqual([orderings, violations, reliesOnMergeKey], [2n, 1n, true]);
+});
+
+test('merging keeps apart runs that violated different invariants and then recovered', () => {
+  const world: World<{ seen: string }> = {
+    ...diary,
+    letters: { A: 2, B: 1, C: 1 },
+    invariants: { notA: ({ seen }) => seen !== 'A', notB: ({ seen }) => seen !== 'B' },
+    mergeKey: () => '',
+  };
+  assert.deepEqual(
+    checkWorld(world).properties.map(({ failsIn, counterexample }) => [failsIn, counterexample]),
+    [
+      [6n, 'A'],
+      [3n, 'B'],
+    ],
+  );
 });
 
 test('one failure among more than 2^53 orderings is counted', () => {
@@ -112,7 +128,7 @@ test('the repaired shop holds for 14 buyers', () => {
   assert.deepEqual([ok, orderings], [true, 304_888_344_611_713_860_501_504_000_000n / 2n ** 14n]);
 });
 
-test('a wrong key is refused: by listing fewer letters, or at full size', () => {
+test('a wrong key is rejected: by listing fewer letters, or at full size', () => {
   assert.throws(
     () => checkWorld({ ...shop(8, false), mergeKey: ({ tickets }) => `${tickets}` }),
     /for { A: 2, B: 2 }, 'sold once' is false in \d of 6 orderings with the key, but in 4 without it/,
@@ -157,7 +173,7 @@ test('JSON as a key hides no rare failure: not in a Map, nor by whose letters ar
   );
 });
 
-test('long keys are refused before they fill the memory', () => {
+test('long keys are rejected before they fill the memory', () => {
   const long = 'x'.repeat(20_000_000);
   const world = { ...diary, letters: { A: 3, B: 3 }, atEnd: {}, mergeKey: () => long };
   assert.throws(() => checkWorld(world), /too many states/);
@@ -227,7 +243,7 @@ test('random small worlds give what a naive enumerator gives, merged or not', ()
   fc.assert(agrees, { seed: 1, numRuns: 150 });
 });
 
-/** A sound model, for tests that spoil one part of it. */
+/** A sound model, in which each test breaks one part. */
 const counter: World<any> = {
   letters: { A: 1, B: 1 },
   start: () => ({ n: 1, saw: {} }),
@@ -353,7 +369,7 @@ const MISTAKES: [string, () => Partial<World<any>>, RegExp][] = [
 ];
 
 for (const [name, mistake, message] of MISTAKES) {
-  test(`refused with the reason: ${name}`, () => {
+  test(`a mistake is rejected with its reason: ${name}`, () => {
     for (const run of [checkWorld, countByListing]) {
       assert.throws(() => run({ ...counter, ...mistake() }), { name: 'ModelError', message });
     }
@@ -365,7 +381,7 @@ test('under always, a property may sort the state or answer loosely if that does
   assert.equal(checkWorld({ ...counter, ...queue, always }).ok, true);
 });
 
-test('shared state is still refused once earlier runs have filled it', () => {
+test('shared state is still rejected once earlier runs have filled it', () => {
   const world: World<any> = {
     ...counter,
     ...sharing((initial) => ({ ...initial })),
@@ -387,7 +403,7 @@ test('a step that throws is reported with its cause and its ordering', () => {
   });
 });
 
-test('shared constants, unique ids, closures and accidental return values are no mistakes', () => {
+test('shared constants, unique ids, closures and accidental return values are accepted', () => {
   const prices = { tea: 4 };
   let ids = 0;
   const harmless: Partial<World<any>>[] = [

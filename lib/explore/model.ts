@@ -1,25 +1,30 @@
+// Calls the functions of a learner's `World`, and turns common mistakes in them into clear errors.
 import cloneDeep from 'lodash/cloneDeep';
 import isEqual from 'lodash/isEqual';
-import { isDeferred, isObject, isPlainData, likeness } from './states';
+import { isDeferred, isObject, isPlainData, stateResemblance } from './states';
 import { isStrict, type Letters, ModelError, type World, type WorldPropertyKind } from './world';
 
+/** One of a world's properties, with the field that it was listed under. */
 export interface Property<State> {
   kind: WorldPropertyKind;
   name: string;
   test(state: State): unknown;
 }
 
-/** Where some letters led. */
+/** The result of running some steps from the start. */
 export interface Path<State> {
   state: State;
-  /** For each property that's a broken invariant: after how many letters it first was. */
-  brokenAfter: (number | undefined)[];
+  /** For each invariant, the number of steps after which it was first violated, if it was. */
+  violatedAfter: (number | undefined)[];
 }
 
-/** Invariants come first, so one has the same index among them as among all properties. */
+/** Invariants come first, so that each has the same index in `invariants` as in `properties`. */
 const KINDS: WorldPropertyKind[] = ['invariants', 'atEnd', 'always', 'sometimes', 'progress'];
 
-/** Runs a world's code. It refuses what would silently do nothing, and says in which ordering something threw. */
+/**
+ * Runs a world's code. It rejects code that would silently have no effect, and it reports an
+ * exception together with the ordering that caused it.
+ */
 export class Model<State> {
   readonly properties: Property<State>[];
   readonly invariants: Property<State>[];
@@ -30,9 +35,10 @@ export class Model<State> {
     this.invariants = propertiesOf(world, 'invariants');
   }
 
+  /** Returns a new initial state. */
   start(): State {
-    const state = attempt('`start`', '', () => this.world.start());
-    if (isDeferred(state)) throw notAtOnce('`start`', state);
+    const state = callWorld('`start`', '', () => this.world.start());
+    if (isDeferred(state)) throw notSynchronousError('`start`', state);
     if (!isObject(state)) {
       throw new ModelError(
         `\`start\` returned ${String(state)}, which no step can change. Return an object: \`() => ({ n: 0 })\`.`,
@@ -41,41 +47,50 @@ export class Model<State> {
     return state;
   }
 
-  play(prefix: string): Path<State> {
-    const path: Path<State> = { state: this.start(), brokenAfter: [] };
-    this.checkInvariants(path, prefix, 0);
-    for (let played = 1; played <= prefix.length; played += 1) {
+  /**
+   * Runs an ordering, which may be incomplete, and returns the state and the violated invariants.
+   */
+  play(ordering: string): Path<State> {
+    const path: Path<State> = {
+      state: this.start(),
+      violatedAfter: this.invariants.map(() => undefined),
+    };
+    this.checkInvariants(path, ordering, 0);
+    for (let played = 1; played <= ordering.length; played += 1) {
       let returned: unknown;
       try {
-        returned = this.world.step(path.state, prefix[played - 1]);
+        returned = this.world.step(path.state, ordering[played - 1]);
       } catch (cause) {
-        throw threw('`step`', prefix.slice(0, played), cause);
+        throw worldThrewError('`step`', ordering.slice(0, played), cause);
       }
       if (isObject(returned)) {
-        this.checkReturned('`step`', returned, path.state, prefix.slice(0, played - 1));
+        this.checkReturned('`step`', returned, path.state, ordering.slice(0, played - 1));
       }
-      this.checkInvariants(path, prefix, played);
+      this.checkInvariants(path, ordering, played);
     }
     return path;
   }
 
-  /** Plays the letters and the world's `end`, and says for each property whether it held. */
+  /**
+   * Runs an ordering and then the world's `end`. The result also says whether each property held.
+   */
   playToEnd(ordering: string): Path<State> & { holds: boolean[] } {
     const path = this.play(ordering);
-    const { state, brokenAfter } = path;
-    const returned = attempt('`end`', ordering, () => this.world.end?.(state));
+    const { state, violatedAfter } = path;
+    const returned = callWorld('`end`', ordering, () => this.world.end?.(state));
     if (isObject(returned)) this.checkReturned('`end`', returned, state, ordering);
     this.checkInvariants(path, ordering, ordering.length);
     const holds = this.properties.map((property, i) =>
       property.kind === 'invariants'
-        ? brokenAfter[i] === undefined
-        : this.ask(property, state, ordering),
+        ? violatedAfter[i] === undefined
+        : this.evaluate(property, state, ordering),
     );
-    return { state, brokenAfter, holds };
+    return { state, violatedAfter, holds };
   }
 
-  mergeKey(state: State, prefix: string, left: Letters): string {
-    const key: unknown = attempt('`mergeKey`', prefix, () =>
+  /** Returns the world's merge key for the state that an ordering has led to. */
+  mergeKey(state: State, ordering: string, left: Letters): string {
+    const key: unknown = callWorld('`mergeKey`', ordering, () =>
       this.world.mergeKey?.(state, { ...left }),
     );
     if (key === undefined || isObject(key)) {
@@ -84,7 +99,10 @@ export class Model<State> {
     return String(key);
   }
 
-  /** If no letter changes the start, there's no other state. */
+  /**
+   * Returns true if no letter changes the initial state, which means that no other state is
+   * reachable.
+   */
   changesNothing(): boolean {
     const letters = Object.keys(this.world.letters).filter((each) => this.world.letters[each] > 0);
     return letters.every((letter) => {
@@ -96,49 +114,55 @@ export class Model<State> {
     });
   }
 
-  ask(property: Property<State>, state: State, prefix: string): boolean {
+  /** Returns whether a property holds in a state. The ordering is used only in error messages. */
+  evaluate(property: Property<State>, state: State, ordering: string): boolean {
     const { name, test } = property;
-    let answer: unknown;
+    let result: unknown;
     try {
-      answer = test(state);
+      result = test(state);
     } catch (cause) {
-      throw threw(`'${name}'`, prefix, cause);
+      throw worldThrewError(`'${name}'`, ordering, cause);
     }
-    if (isDeferred(answer)) throw notAtOnce(`'${name}'`, answer);
-    if (typeof answer === 'function') {
+    if (isDeferred(result)) throw notSynchronousError(`'${name}'`, result);
+    if (typeof result === 'function') {
       throw new ModelError(`'${name}' returned a function instead of true or false. Call it.`);
     }
-    if (answer && answer !== true && isStrict(property)) {
-      const what = Array.isArray(answer)
+    if (result && result !== true && isStrict(property)) {
+      const what = Array.isArray(result)
         ? 'a list'
-        : isObject(answer)
+        : isObject(result)
           ? 'an object'
-          : `a ${typeof answer}`;
+          : `a ${typeof result}`;
       throw new ModelError(
         `'${name}' returned ${what} instead of true or false. Compare it with what you expect.`,
       );
     }
-    return Boolean(answer);
+    return Boolean(result);
   }
 
   private checkInvariants(
-    { state, brokenAfter }: Path<State>,
+    { state, violatedAfter }: Path<State>,
     ordering: string,
     played: number,
   ): void {
     for (let i = 0; i < this.invariants.length; i += 1) {
-      if (brokenAfter[i] !== undefined) continue;
-      if (!this.ask(this.invariants[i], state, ordering.slice(0, played))) brokenAfter[i] = played;
+      if (violatedAfter[i] !== undefined) continue;
+      if (!this.evaluate(this.invariants[i], state, ordering.slice(0, played)))
+        violatedAfter[i] = played;
     }
   }
 
-  /** @param before the letters that were played before the call. */
+  /**
+   * Throws if `step` or `end` returned a promise or a new state, because either would be ignored.
+   *
+   * @param before the steps that had been run before the call.
+   */
   private checkReturned(what: string, returned: object, state: State, before: string): void {
-    if (isDeferred(returned)) throw notAtOnce(what, returned);
-    const like = returned === state ? 'none' : likeness(returned, state as object);
-    if (like === 'none') return;
-    if (like === 'part') {
-      // It may be something that the step took out of the state, as `splice` returns.
+    if (isDeferred(returned)) throw notSynchronousError(what, returned);
+    const resemblance = returned === state ? 'none' : stateResemblance(returned, state as object);
+    if (resemblance === 'none') return;
+    if (resemblance === 'part') {
+      // A step that did change the state may return what it removed, as `splice` does.
       const earlier = this.start();
       for (const letter of before) this.world.step(earlier, letter);
       if (!isEqual(earlier, state)) return;
@@ -149,8 +173,11 @@ export class Model<State> {
   }
 }
 
-/** For letters that aren't a whole ordering, with which a world's code doesn't have to cope. */
-export function unlessItThrows<Result>(run: () => Result): Result | undefined {
+/**
+ * Returns the result of `run`, or undefined if the world's own code throws. Use it to run steps
+ * that aren't a complete ordering, because a world doesn't have to support those.
+ */
+export function unlessWorldThrows<Result>(run: () => Result): Result | undefined {
   try {
     return run();
   } catch (error) {
@@ -164,11 +191,11 @@ function checkFields<State>(world: World<State>): void {
     if (typeof world[field] !== 'function')
       throw new ModelError(`\`${field}\` must be a function.`);
   }
-  // A world may have fields of its own, so only near misses are refused.
-  const stem = (name: string): string => name.toLowerCase().replace(/_|s$/g, '');
+  // A world may have fields of its own, so only likely misspellings are rejected.
+  const normalise = (name: string): string => name.toLowerCase().replace(/_|s$/g, '');
   for (const field of Object.keys(world)) {
-    const meant = KINDS.find((kind) => kind !== field && stem(kind) === stem(field));
-    if (meant) throw new ModelError(`\`${field}\` would be ignored. Write \`${meant}\`.`);
+    const intended = KINDS.find((kind) => kind !== field && normalise(kind) === normalise(field));
+    if (intended) throw new ModelError(`\`${field}\` would be ignored. Write \`${intended}\`.`);
   }
   if (KINDS.every((kind) => !world[kind])) {
     throw new ModelError('This world has no property to check. Give it `invariants` or `atEnd`.');
@@ -179,32 +206,33 @@ function propertiesOf<State>(world: World<State>, kind: WorldPropertyKind): Prop
   const named = world[kind] ?? {};
   if (!isObject(named) || Object.values(named).some((test) => typeof test !== 'function')) {
     throw new ModelError(
-      `\`${kind}\` takes functions by name: \`{ 'one holder': (state) => … }\`.`,
+      `\`${kind}\` must be an object that lists functions by name, as in \`{ 'never negative': (state) => state.n >= 0 }\`.`,
     );
   }
   return Object.entries(named).map(([name, test]) => ({ kind, name, test: test.bind(named) }));
 }
 
-function attempt<Result>(what: string, ordering: string, run: () => Result): Result {
+function callWorld<Result>(what: string, ordering: string, run: () => Result): Result {
   try {
     return run();
   } catch (cause) {
-    throw threw(what, ordering, cause);
+    throw worldThrewError(what, ordering, cause);
   }
 }
 
-function threw(what: string, ordering: string, cause: unknown): ModelError {
+function worldThrewError(what: string, ordering: string, cause: unknown): ModelError {
   const where = ordering ? `at ${ordering}` : 'before the first letter';
   const reason = cause instanceof Error ? cause.message : String(cause);
   const error = new ModelError(`${what} threw ${where}: ${reason}`, { ordering, cause });
-  // A notebook finds the learner's line in the stack.
+  // The cause's stack frames are kept, because the kernel uses them to show the learner's line.
   const frames = cause instanceof Error && cause.stack?.match(/^ +at .*/gm);
   if (frames) error.stack = [String(error), ...frames].join('\n');
   return error;
 }
 
-function notAtOnce(what: string, deferred: unknown): ModelError {
-  Promise.resolve(deferred).catch(() => {}); // or its rejection would end the process
+function notSynchronousError(what: string, deferred: unknown): ModelError {
+  // Nothing awaits the promise, so an unhandled rejection would end the process.
+  Promise.resolve(deferred).catch(() => {});
   return new ModelError(
     `${what} must finish synchronously, so it can't be async or a generator. Model the code after each \`await\` or \`yield\` as a separate step.`,
   );

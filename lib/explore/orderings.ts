@@ -1,16 +1,20 @@
+// Lists, counts, samples and traverses the orderings of a set of letters.
 import { type Letters, ModelError } from './world';
 
-/** Every different ordering of the letters, alphabetically. */
+/** Yields every distinct ordering of the letters, in alphabetical order. */
 export function* orderings(letters: Letters): Generator<string> {
   checkLetters(letters);
   const ordering = Object.keys(letters)
     .sort()
     .flatMap((letter) => Array<string>(letters[letter]).fill(letter));
   do yield ordering.join('');
-  while (rearrange(ordering));
+  while (nextPermutation(ordering));
 }
 
-/** How many orderings there are: 8!/(3!·3!·2!) = 560. Above 2^53 it's the nearest number. */
+/**
+ * Returns the number of orderings, without listing them. For `{ A: 3, B: 3, P: 2 }` that is
+ * 8!/(3!·3!·2!) = 560. A result above 2^53 is rounded.
+ */
 export function countOrderings(letters: Letters): number {
   checkLetters(letters);
   let placed = 0n;
@@ -21,33 +25,36 @@ export function countOrderings(letters: Letters): number {
   return Number(count);
 }
 
-/** How to sum up all orderings that begin with a prefix. */
+/** Describes how to compute one result for all the orderings that begin with a prefix. */
 export interface Fold<Result> {
-  /** The result of one whole ordering. */
+  /** Returns the result of one complete ordering. */
   leaf(ordering: string): Result;
-  /** Combines the results of the letters that can follow. */
+  /** Returns the result of a prefix, given the result for each letter that can follow it. */
   branch(results: Result[], prefix: string): Result;
-  /** Adds what the last letter of a prefix did to the result of all that follows it. */
+  /** Returns the result of a prefix with the effect of its last step added. */
   edge?(result: Result, prefix: string): Result;
-  /** Equal for prefixes of one length that have the same result. Only the first of them is followed. */
+  /**
+   * Returns a cache key. Prefixes with the same length and key must have the same result, because
+   * only the first of them is extended.
+   */
   key?(prefix: string, left: Letters): string;
-  /** Goes through the alphabet from its end. */
+  /** Visits the orderings in reverse alphabetical order. */
   backwards?: boolean;
 }
 
-/** Walks the tree of all orderings depth first, in alphabetical order. */
+/** Traverses the tree of all orderings depth first, and returns the combined result of them all. */
 export function foldOrderings<Result>(letters: Letters, fold: Fold<Result>): Result {
   const alphabet = Object.keys(letters).sort();
   if (fold.backwards) alphabet.reverse();
   const length = lengthOf(letters);
   const left = { ...letters };
-  const known = Array.from({ length }, () => new Map<string | undefined, Result>());
+  const cache = Array.from({ length }, () => new Map<string, Result>());
 
   function visit(prefix: string): Result {
     if (prefix.length === length) return fold.leaf(prefix);
     const key = prefix === '' ? undefined : fold.key?.(prefix, left);
-    const same = known[prefix.length].get(key);
-    if (same !== undefined) return same;
+    const cached = key === undefined ? undefined : cache[prefix.length].get(key);
+    if (cached !== undefined) return cached;
     const results: Result[] = [];
     for (const letter of alphabet) {
       if (left[letter] === 0) continue;
@@ -58,37 +65,39 @@ export function foldOrderings<Result>(letters: Letters, fold: Fold<Result>): Res
       left[letter] += 1;
     }
     const result = fold.branch(results, prefix);
-    if (key !== undefined) known[prefix.length].set(key, result);
+    if (key !== undefined) cache[prefix.length].set(key, result);
     return result;
   }
   return visit('');
 }
 
-/** Some orderings at random, and the same ones every time. */
+/** Returns pseudo-random orderings. The seed is fixed, so every call returns the same sample. */
 export function sampleOrderings(letters: Letters, count: number): string[] {
   const [first] = orderings(letters);
   let seed = 1;
-  const below = (limit: number): number => {
+  const randomBelow = (limit: number): number => {
     seed = (seed * 48_271) % 2_147_483_647; // Park and Miller's generator
     return seed % limit;
   };
   return Array.from({ length: count }, () => {
     const left = [...first];
-    return Array.from(first, () => left.splice(below(left.length), 1)).join('');
+    return Array.from(first, () => left.splice(randomBelow(left.length), 1)).join('');
   });
 }
 
-/** The letters that are still to come after a prefix. */
+/** Returns the number of times that each letter is still to come after a prefix. */
 export function lettersLeft(letters: Letters, prefix: string): Letters {
   const left: Record<string, number> = { ...letters };
   for (const letter of prefix) left[letter] -= 1;
   return left;
 }
 
+/** Returns the number of steps in a complete ordering. */
 export function lengthOf(letters: Letters): number {
   return Object.values(letters).reduce((total, times) => total + times, 0);
 }
 
+/** Throws a `ModelError` unless every key is one character and every count is a whole number. */
 export function checkLetters(letters: Letters): void {
   if (typeof letters !== 'object' || Array.isArray(letters)) {
     throw new ModelError(
@@ -109,8 +118,10 @@ export function checkLetters(letters: Letters): void {
   }
 }
 
-/** The next permutation in alphabetical order, in place; false after the last. */
-function rearrange(ordering: string[]): boolean {
+/**
+ * Changes the array into its next permutation in alphabetical order. Returns false after the last.
+ */
+function nextPermutation(ordering: string[]): boolean {
   let i = ordering.length - 2;
   while (i >= 0 && ordering[i] >= ordering[i + 1]) i -= 1;
   if (i < 0) return false;

@@ -1,38 +1,58 @@
-// Looks into states, to find the mistakes in a model that would let every property hold.
+// Inspects and compares states, to detect mistakes that would make every property appear to hold.
 import isEqual from 'lodash/isEqual';
 import isEqualWith from 'lodash/isEqualWith';
 import isPlainObject from 'lodash/isPlainObject';
 
+/**
+ * `Date.now()` has been above this value since September 2001, and a model's own numbers rarely
+ * are. A higher number is therefore taken to be a timestamp.
+ */
+const TIMESTAMP_THRESHOLD_MS = 1e12;
+
+/** Returns whether a value is an object or an array, and not null or a function. */
 export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }
 
-/** A promise or a generator: the function that returned it hasn't done its work yet. */
+/** Returns whether a value is a promise or a generator, whose work hasn't been done yet. */
 export function isDeferred(value: unknown): boolean {
   if (!isObject(value)) return false;
   if ('then' in value && typeof value.then === 'function') return true;
   return Symbol.toStringTag in value && String(value[Symbol.toStringTag]).endsWith('Generator');
 }
 
-/** Whether comparing two such states would show every change. Classes and closures can hide one. */
+/**
+ * Returns whether a state consists only of plain objects and collections. Only then does comparing
+ * it with a copy reveal every change, because a class or a closure can hold hidden data.
+ */
 export function isPlainData(state: unknown): boolean {
   return [...objectsIn(state).keys()].every(
     (object) =>
       (isPlainObject(object) || isCollection(object)) &&
-      partsOf(object).every(([, part]) => typeof part !== 'function'),
+      entriesOf(object).every(([, part]) => typeof part !== 'function'),
   );
 }
 
-/** Equality between runs, each of which has closures and timestamps of its own. */
+/**
+ * Returns whether two runs' states are equal, ignoring functions and timestamps, which always
+ * differ.
+ */
 export function isSameState(a: unknown, b: unknown): boolean {
-  const varies = (value: unknown): boolean =>
-    typeof value === 'function' ||
-    value instanceof Date ||
-    (typeof value === 'number' && value > 1e12);
-  return isEqualWith(a, b, (x: unknown, y: unknown) => (varies(x) && varies(y)) || undefined);
+  // When the callback returns undefined, lodash compares the two values as usual.
+  return isEqualWith(a, b, (x: unknown, y: unknown) =>
+    differsBetweenRuns(x) && differsBetweenRuns(y) ? true : undefined,
+  );
 }
 
-/** JSON that also looks into a Map or a Set. Like JSON, it throws on a cycle. */
+function differsBetweenRuns(value: unknown): boolean {
+  const isTimestamp =
+    value instanceof Date || (typeof value === 'number' && value > TIMESTAMP_THRESHOLD_MS);
+  return isTimestamp || typeof value === 'function';
+}
+
+/**
+ * Returns a state as JSON, including its Maps, Sets and BigInts. It throws on a circular reference.
+ */
 export function serialize(state: unknown): string {
   return JSON.stringify(state, (_, part: unknown) => {
     if (part instanceof Map || part instanceof Set) return [...part];
@@ -40,51 +60,60 @@ export function serialize(state: unknown): string {
   });
 }
 
-/** How much of the state's shape a step's return value has. Arrow functions return all sorts of things by accident. */
-export function likeness(returned: object, state: object): 'whole' | 'part' | 'none' {
+/**
+ * Returns whether a step's return value looks like a new version of the whole state, of a part of
+ * it, or of neither. It has to guess from the keys, because an arrow function such as `(state) =>
+ * state.queue.pop()` also returns a value, which is harmless.
+ */
+export function stateResemblance(returned: object, state: object): 'whole' | 'part' | 'none' {
   if (Object.getPrototypeOf(returned) !== Object.getPrototypeOf(state)) {
     // Spreading an instance makes a plain object with the same keys.
     const isSpread = isPlainObject(returned) && isEqual(Object.keys(returned), Object.keys(state));
-    return isSpread ? likeness(returned, { ...state }) : 'none';
+    return isSpread ? stateResemblance(returned, { ...state }) : 'none';
   }
   const hasKeysOf = (a: object, b: object): boolean => Object.keys(b).every((key) => key in a);
   const isWhole = !isCollection(state) && hasKeysOf(returned, state);
   const isPart = isCollection(state) || hasKeysOf(state, returned);
-  if (!(isWhole || isPart) || partsOf(returned).length === 0) return 'none';
+  if (!(isWhole || isPart) || entriesOf(returned).length === 0) return 'none';
   if (objectsIn(state).has(returned) || isSameState(returned, state)) return 'none';
   return isWhole ? 'whole' : 'part';
 }
 
-/** Once a run has filled a shared object, later runs may leave it as it is. So it's remembered across explorations. */
-const spoiled = new WeakSet<object>();
+/**
+ * The shared objects that a run has changed. They are remembered between searches, because a second
+ * search may only write the values that the first has left there, and so see no change.
+ */
+const mutatedSharedObjects = new WeakSet<object>();
 
 /**
- * Watches the objects that two fresh states have in common. Constants may be shared; what a run changes may not.
+ * Watches the objects that two initial states have in common. Sharing a constant is harmless, but
+ * sharing an object that a run changes is not.
  *
- * @returns a function that gives the path of one that has changed, such as `state.saw`.
+ * @returns a function that returns the path of a changed object, such as `state.saw`, if there is
+ *   one.
  */
-export function watchShared(a: unknown, b: unknown): () => string | undefined {
+export function watchSharedObjects(a: unknown, b: unknown): () => string | undefined {
   const inB = objectsIn(b);
   const shared = [...objectsIn(a)]
     .filter(([object]) => inB.has(object))
-    .map(([object, path]) => ({ object, path, before: partsOf(object).flat() }));
+    .map(([object, path]) => ({ object, path, before: entriesOf(object).flat() }));
   return () => {
     for (const { object, path, before } of shared) {
-      const now = partsOf(object).flat();
+      const now = entriesOf(object).flat();
       const isSame =
         now.length === before.length && now.every((part, i) => Object.is(part, before[i]));
-      if (!isSame) spoiled.add(object);
-      if (spoiled.has(object)) return path;
+      if (!isSame) mutatedSharedObjects.add(object);
+      if (mutatedSharedObjects.has(object)) return path;
     }
     return undefined;
   };
 }
 
-/** Every object that can be reached from a state, with its path. */
+/** Returns every object that can be reached from a state, with its path. */
 function objectsIn(state: unknown): Map<object, string> {
   const found = new Map<object, string>(isObject(state) ? [[state, 'state']] : []);
   for (const [object, path] of found) {
-    for (const [key, part] of partsOf(object)) {
+    for (const [key, part] of entriesOf(object)) {
       if (!isObject(part) || found.has(part)) continue;
       found.set(part, typeof key === 'string' ? `${path}.${key}` : path);
     }
@@ -92,10 +121,10 @@ function objectsIn(state: unknown): Map<object, string> {
   return found;
 }
 
-function partsOf(object: object): [key: unknown, part: unknown][] {
+function entriesOf(object: object): [key: unknown, part: unknown][] {
   if (object instanceof Map || object instanceof Set) return [...object.entries()];
   if (object instanceof Date) return [['time', object.getTime()]];
-  // A getter stands for itself: calling it might throw, or make new objects without end.
+  // A getter is listed but not called, because it might throw or return a new object every time.
   return Object.entries(Object.getOwnPropertyDescriptors(object)).map(([key, { get, value }]) => [
     key,
     get ?? value,

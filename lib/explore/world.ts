@@ -1,11 +1,16 @@
-/** How often each letter stands in an ordering: `{ A: 3, B: 3, P: 2 }` makes 560 of them. */
+// The description of a model that a learner writes. The model checker uses these terms:
+// - A letter, such as A, stands for one step. `letters` says how often each letter occurs.
+// - An ordering is a sequence of steps, written as a string such as 'ABBA'.
+// - A prefix is the beginning of an ordering, which a search has yet to extend.
+
+/** How often each letter occurs in an ordering. For example, `{ A: 2, B: 2 }` has six orderings. */
 export type Letters = Readonly<Record<string, number>>;
 
-/** Questions about a state, by their names. */
+/** Named conditions on a state. Each returns true if the state satisfies it. */
 export type WorldProperties<State> = Record<string, (state: State) => boolean>;
 
 /**
- * A race as a model: a state, letters that change it, and the properties that it should have.
+ * A model of a race: a state, the steps that change it, and the properties that it should have.
  *
  * @example
  * const lastTicket: World<{ tickets: number; saw: Record<string, number> }> = {
@@ -19,24 +24,41 @@ export type WorldProperties<State> = Record<string, (state: State) => boolean>;
  * };
  */
 export interface World<State> {
+  /**
+   * How often each letter occurs in an ordering. A letter usually stands for a client's next step.
+   */
   letters: Letters;
-  /** A new object. Every ordering is played from its own, so it may hold anything. */
+  /** Returns a new initial state. It is called again for every run, so runs don't share a state. */
   start(): State;
-  /** Changes the state in place, as the letter says. If the world has a `diagram`, it returns a `StepLabel`. */
+  /**
+   * Takes the step that the letter stands for, by changing the state in place. If the world has a
+   * `diagram`, it also returns a `StepLabel`.
+   */
   step(state: State, letter: string): unknown;
-  /** What still happens when the ordering is used up. */
+  /** Changes the state once more, after the last step of an ordering. */
   end?(state: State): unknown;
-  /** What must be true in every state: at the start, after each step, and after `end`. */
+  /** Properties that must hold in every state: at the start, after each step, and after `end`. */
   invariants?: WorldProperties<State>;
-  /** What must be true at the end of every ordering. */
+  /** Properties that must hold at the end of every ordering. */
   atEnd?: WorldProperties<State>;
-  /** Like `atEnd`, despite its name. The result points it out if one is false on the way. */
+  /**
+   * Despite the name, these properties are required only at the end, like those of `atEnd`. The
+   * result includes a warning if one of them is temporarily false during a run.
+   */
   always?: WorldProperties<State>;
-  /** What must be true at the end of at least one ordering, so that nothing holds only because nothing happens. */
+  /**
+   * Outcomes that must occur at the end of at least one ordering. They expose a model whose other
+   * properties hold only because nothing happens in it.
+   */
   sometimes?: WorldProperties<State>;
-  /** Like `sometimes`, for what goes without saying: the text mentions it only if it never happens. */
+  /** Like `sometimes`, except that `explore` mentions such an outcome only if it never occurs. */
   progress?: WorldProperties<State>;
-  /** Equal for states whose future is the same, so that only one of them has to go on. */
+  /**
+   * Returns a string that is equal only for states that behave in the same way from now on. The
+   * search then continues from just one of those states, but still counts all their orderings.
+   *
+   * @param left the number of times that each letter is still to come.
+   */
   mergeKey?(state: State, left: Letters): string;
   /** Makes `explore` draw a counterexample as a sequence diagram, with the labels that `step` returns. */
   diagram?: WorldDiagram;
@@ -58,22 +80,26 @@ export interface WorldDiagram {
  */
 export type StepLabel = string | { says: string; to?: string; rejected?: boolean };
 
+/** The fields of a `World` that contain properties. */
 export type WorldPropertyKind = 'invariants' | 'atEnd' | 'always' | 'sometimes' | 'progress';
 
-/** Whether such a property has to hold in every ordering, not just in one. */
+/** Returns whether a property has to hold in every ordering, and not just in one. */
 export function mustHold({ kind }: { kind: WorldPropertyKind }): boolean {
   return kind !== 'sometimes' && kind !== 'progress';
 }
 
-/** Whether such a property must answer with a boolean and leave the state alone. Programs rely on the others being lenient. */
+/**
+ * Returns whether a property has to return a boolean and leave the state unchanged. The other kinds
+ * were released without these requirements, so existing programs may not meet them.
+ */
 export function isStrict({ kind }: { kind: WorldPropertyKind }): boolean {
   return kind === 'invariants' || kind === 'atEnd';
 }
 
-/** A world that can't be explored, or whose result couldn't be trusted. */
+/** The error for a world that can't be explored, or whose result couldn't be trusted. */
 export class ModelError extends Error {
   override name = 'ModelError';
-  /** If the world's own code threw: the letters played until then. What it threw is the `cause`. */
+  /** If the world's own code threw the `cause`, the steps that had been run by then. */
   readonly ordering?: string;
 
   constructor(message: string, thrown?: { ordering: string; cause: unknown }) {
