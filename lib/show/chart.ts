@@ -1,3 +1,5 @@
+// Vega-Lite charts in the course's theme. `violationChart` and `lineChart` derive their settings
+// from the columns of their rows, so that a lesson's cell only has to compute the data.
 import mapValues from 'lodash/mapValues';
 import merge from 'lodash/merge';
 import pick from 'lodash/pick';
@@ -7,9 +9,12 @@ import { COLOURS, showOnTslab } from './shown';
 import { printable } from './text';
 
 const VEGA_LITE = 'application/vnd.vegalite.v5+json';
-/** With axes and legend. It fits a JupyterLab window of 1,000 px whose file browser is open. */
+/**
+ * The width including axes and legend. It fits a 1,000 px JupyterLab window with the file browser
+ * open.
+ */
 const WIDTH = 540;
-/** Below this width, the entries of a legend stand one below the other. */
+/** Below this width, the entries of a legend are stacked vertically. */
 const NARROW = 440;
 const TITLE_LETTER_WIDTH = 9.5;
 const BAR_STEP = 36;
@@ -18,11 +23,13 @@ export const INK = 'currentColor';
 /** Colours for a chart's series. They avoid the clients' colours and the red of a violation. */
 const SERIES_COLOURS = [INK, '#b0589f', '#8c7a1e', '#9c6b5a'];
 
-/** The two packages take most of a second to load, so they wait for the first chart. */
-const load = async () => [await import('vega-lite'), await import('vega')] as const;
+/**
+ * The two packages take most of a second to load, so they are imported only for the first chart.
+ */
+const loadVega = async () => [await import('vega-lite'), await import('vega')] as const;
 
 /**
- * Draws rows as a Vega-Lite chart.
+ * Returns a Vega-Lite chart of the rows, which a notebook draws and a terminal prints as a table.
  *
  * @param spec the mark and its encoding: https://vega.github.io/vega-lite/docs/
  *
@@ -36,15 +43,20 @@ export function chart(rows: readonly object[], title: string, spec: object): obj
   const table = dataTable(rows, title);
   if (rows.length === 0) return table;
   const { text } = table;
-  const defaults = frame(printable(title), WIDTH);
+  const defaults = defaultSpec(printable(title), WIDTH);
   const config = merge(defaults.config, Reflect.get(spec, 'config'));
-  const whole = { ...defaults, data: { values: rows.map(forJson) }, ...spec, config };
+  const fullSpec = { ...defaults, data: { values: rows.map(forJson) }, ...spec, config };
   return {
     async [Symbol.for('Jupyter.display')]() {
       // The SVG is for places that can't draw Vega-Lite, such as GitHub.
-      return { [VEGA_LITE]: whole, 'image/svg+xml': await chartSvg(whole), 'text/plain': text };
+      return {
+        [VEGA_LITE]: fullSpec,
+        'image/svg+xml': await chartSvg(fullSpec),
+        'text/plain': text,
+      };
     },
-    [Symbol.for('nodejs.util.inspect.custom')]: () => (showOnTslab(VEGA_LITE, whole) ? '' : text),
+    [Symbol.for('nodejs.util.inspect.custom')]: () =>
+      showOnTslab(VEGA_LITE, fullSpec) ? '' : text,
   };
 }
 
@@ -113,12 +125,18 @@ function columnNames(rows: readonly object[]): string[] {
   return names;
 }
 
-/** Draws the Vega-Lite specification of a chart. With a width, it's laid out again, so its letters keep their size. */
+/**
+ * Renders a Vega-Lite specification, and returns the SVG. If a width is given, the chart is laid
+ * out again instead of being scaled, so that its text keeps its size.
+ */
 export async function chartSvg(spec: object, width?: number): Promise<string> {
-  const [vegaLite, vega] = await load();
+  const [vegaLite, vega] = await loadVega();
   const copy: { description?: string } = structuredClone(spec);
   if (width !== undefined) {
-    Object.assign(copy, pick(frame(copy.description ?? '', width), 'title', 'width', 'autosize'));
+    Object.assign(
+      copy,
+      pick(defaultSpec(copy.description ?? '', width), 'title', 'width', 'autosize'),
+    );
     if (width < NARROW) set(copy, 'config.legend.direction', 'vertical');
     // Vega measures before it shrinks the plot, so a label at the end of a bar can stick out.
     set(copy, 'config.padding', { left: 5, top: 5, right: 16, bottom: 5 });
@@ -129,22 +147,27 @@ export async function chartSvg(spec: object, width?: number): Promise<string> {
   return svg.replaceAll(`"${INK}"`, `"${COLOURS.grey}"`);
 }
 
-/** The explorer counts in BigInts, which neither JSON nor Vega takes. */
+/**
+ * Converts the model checker's BigInt counts to numbers, because JSON and Vega don't support
+ * BigInts.
+ */
 function forJson(row: object): object {
   if (typeof row !== 'object' || Array.isArray(row)) return row;
   return mapValues(row, (value: unknown) => (typeof value === 'bigint' ? Number(value) : value));
 }
 
-/** Vega doesn't wrap a title by itself. */
+/** Splits a title into lines, because Vega doesn't wrap text. */
 function wrap(title: string, width: number): string[] {
-  const most = Math.floor(width / TITLE_LETTER_WIDTH);
-  return title.match(new RegExp(`\\S.{0,${most - 1}}(?=\\s|$)|\\S{1,${most}}`, 'gu')) ?? [];
+  const maxLength = Math.floor(width / TITLE_LETTER_WIDTH);
+  return (
+    title.match(new RegExp(`\\S.{0,${maxLength - 1}}(?=\\s|$)|\\S{1,${maxLength}}`, 'gu')) ?? []
+  );
 }
 
 /** The course's defaults for a chart's title, size and colours. */
-function frame(title: string, width: number): Record<string, unknown> {
+function defaultSpec(title: string, width: number): Record<string, unknown> {
   const grey = COLOURS.grey;
-  const lettering = {
+  const textStyle = {
     labelColor: INK,
     titleColor: INK,
     labelFontSize: 12,
@@ -169,8 +192,8 @@ function frame(title: string, width: number): Record<string, unknown> {
     config: {
       font: 'system-ui, sans-serif',
       axisX: { labelAngle: 0 },
-      axis: { ...lettering, domainColor: grey, tickColor: grey, gridColor: '#80808040' },
-      legend: { ...lettering, orient: 'top', title: null },
+      axis: { ...textStyle, domainColor: grey, tickColor: grey, gridColor: '#80808040' },
+      legend: { ...textStyle, orient: 'top', title: null },
       mark: { tooltip: true, color: INK },
       line: { point: true },
       range: { category: SERIES_COLOURS },

@@ -1,12 +1,16 @@
-// What the picture of a run contains, without any measures or colours.
+// Works out what the timeline of a run contains: its lanes, lease bars, pauses and columns. Sizes
+// and colours are left to lanes.ts and draw-run.ts.
 import type { LeaseChange, TraceRow } from '../sim/trace';
 
-/** All that it takes to draw a run. It survives JSON. */
+/**
+ * The data that is needed to draw a run. It can be stored as JSON, so that a page can redraw the
+ * run.
+ */
 export interface RunPicture {
   rows: readonly TraceRow[];
-  /** The lanes, if they should be there before anything happens in them. */
+  /** Lanes to draw first, even if nothing happens in them. */
   lanes?: readonly string[];
-  /** Says below the picture how to read it. */
+  /** Whether to explain the picture's symbols below it. */
   legend?: boolean;
   /** The lanes that are servers, even if they never receive a request. */
   servers?: readonly string[];
@@ -14,31 +18,36 @@ export interface RunPicture {
   times?: boolean;
 }
 
+/** The layout of a timeline, without sizes or colours. */
 export interface Diagram {
   rows: readonly TraceRow[];
   /** From left to right: the lock, the clients, the other resources. */
   lanes: string[];
   clients: string[];
   bars: Bar[];
-  /** The keys of what the storage holds. Each gets a column. */
+  /** The names of the stored values, each of which gets a column. */
   columns: string[];
-  /** For each row, the time at which it begins or a lease runs out in it, if that's news. */
+  /**
+   * The time to show beside each row. It is the expiry time if a lease expires during the row, and
+   * undefined if it would repeat the time of the row above.
+   */
   times: (number | undefined)[];
 }
 
-/** Something that lasts from one row to another. */
+/** A lease or a pause, which is drawn as a bar from one row to another. */
 export interface Bar {
   kind: 'lease' | 'pause';
   lane: string;
   /** The client that holds the lease. */
   holder?: string;
   from: number;
-  /** Infinity if it outlasts the run. */
+  /** The last row, or Infinity if the bar continues after the run has ended. */
   to: number;
   /** When the lease expired. It is absent if the lease was released. */
   expiredMs?: number;
 }
 
+/** Returns the layout of a run's timeline. */
 export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture): Diagram {
   const resources = [...servers, ...rows.flatMap(({ to }) => to || [])];
   const actors = rows.map(({ who }) => who).filter((who) => who !== 'All');
@@ -64,21 +73,25 @@ export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture)
   };
 }
 
+/** Returns whether a row loses an update or violates a property. */
 export const isViolation = ({ lost, violation }: TraceRow): boolean => Boolean(lost || violation);
 
+/** Returns whether a row is an event, such as a crash, instead of a request. */
 export const isEvent = (row: TraceRow): boolean => Boolean(row.isEvent || row.fault === 'crash');
 
-/** `highestToken` as `highest token`. */
+/** Returns the heading for a column's name, such as `highest token` for `highestToken`. */
 export function heading(column: string): string {
   return column.replace(/(?<=[a-z])[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
 }
 
-/** Whether the picture and its text form have a column for the time. */
+/** Returns whether the picture and its text form have a column for the time. */
 export function showsTimes({ rows, times }: RunPicture): boolean {
   return times ?? rows.some(({ atMs, pauseMs }) => atMs !== 0 || pauseMs);
 }
 
-/** The simulator tells two leases of one client apart by their tokens. */
+/**
+ * The simulator's leases include their token, which distinguishes two leases of the same client.
+ */
 type Change = LeaseChange & { token?: number };
 
 function leasesOf(rows: readonly TraceRow[]): Bar[] {
@@ -112,14 +125,14 @@ function leasesOf(rows: readonly TraceRow[]): Bar[] {
   return bars;
 }
 
-/** A client's own pause lasts until it next does something. */
+/** Returns a client's pause bars. Its own pause lasts until its next step. */
 function pausesOf(rows: readonly TraceRow[], client: string): Bar[] {
   const bars: Bar[] = [];
   rows.forEach(({ who, pauses }, from) => {
     const isPaused = from <= (bars.at(-1)?.to ?? -1);
     if (!pauses || isPaused || (who !== client && who !== 'All')) return;
-    const wakes = rows.findIndex((row, at) => at > from && row.who === client && !row.pauses);
-    const last = wakes < 0 ? Infinity : wakes - 1;
+    const resumesAt = rows.findIndex((row, at) => at > from && row.who === client && !row.pauses);
+    const last = resumesAt < 0 ? Infinity : resumesAt - 1;
     bars.push({ kind: 'pause', lane: client, from, to: who === 'All' ? from : last });
   });
   return bars;

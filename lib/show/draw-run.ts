@@ -1,3 +1,5 @@
+// Draws a timeline as an HTML table, with the time, the lanes, the stored values and a sentence in
+// each row.
 import { seconds } from '../sim/narrate';
 import type { TraceRow } from '../sim/trace';
 import {
@@ -15,6 +17,7 @@ import { printable } from './text';
 
 export type { RunLook, RunPicture };
 
+/** The sizes and colours of a timeline in a notebook. */
 export const NOTEBOOK_LOOK: RunLook = {
   lane: 46,
   row: 28,
@@ -26,8 +29,9 @@ export const NOTEBOOK_LOOK: RunLook = {
 const LINE_HEIGHT = 20;
 
 /**
- * A run as an HTML table. Each row has its own slice of the lanes, so a sentence stays beside its arrow when it wraps,
- * and where styles are stripped. That's also why measures are written as attributes too.
+ * Returns a run as an HTML table. Each row contains its own slice of the lanes, so that a sentence
+ * stays beside its arrow when it wraps. Sizes are also written as attributes, because some viewers
+ * remove styles.
  */
 export function drawRun(run: RunPicture, given: RunLook = NOTEBOOK_LOOK): string {
   const look = { ...given, times: given.times && showsTimes(run) };
@@ -42,7 +46,9 @@ export function drawRun(run: RunPicture, given: RunLook = NOTEBOOK_LOOK): string
   return run.legend ? table + legend(diagram) : table;
 }
 
-/** A run for a notebook, with its data. As an attribute, the data goes wherever the HTML goes. */
+/**
+ * Returns the HTML of a run with the run's data in an attribute, where `redrawRuns` can find it.
+ */
 export function drawRunWithData(run: RunPicture): string {
   const json = JSON.stringify(run).replace(
     /['&<>]/g,
@@ -51,7 +57,7 @@ export function drawRunWithData(run: RunPicture): string {
   return `<div data-run='${json}'>${drawRun(run)}</div>`;
 }
 
-/** Replaces each run in a result's HTML by another drawing of its data. */
+/** Returns the HTML with each run replaced by what `draw` makes of the run's data. */
 export function redrawRuns(html: string, draw: (run: RunPicture) => string): string {
   return html.replace(/<div data-run='([^']*)'>.*?<\/div>/gs, (_, json: string) =>
     draw(JSON.parse(json)),
@@ -92,12 +98,16 @@ function rowCells(diagram: Diagram, index: number, lanes: Lanes, look: RunLook):
   return [
     look.times ? cell('time', 'right', 'font-size:12px', time) : '',
     `<td class="lanes" width="${width}" style="position:relative;height:${look.row}px;padding:0;border:0">${slice}</td>`,
-    ...diagram.columns.map((column) => cell('held', 'center', '', held(diagram, index, column))),
+    ...diagram.columns.map((column) =>
+      cell('held', 'center', '', storedValue(diagram, index, column)),
+    ),
     cell('says', 'left', 'padding-left:8px;word-break:break-word', sentence(row, lanes)),
   ];
 }
 
-/** The SVG has no size of its own, so a higher box shows more of it instead of scaling it. */
+/**
+ * The SVG has no `viewBox`, so a taller row reveals more of the lanes instead of stretching them.
+ */
 function picture(
   elements: string,
   alt: string,
@@ -123,8 +133,8 @@ function altText({ to, token, late }: TraceRow): string {
   return parts.filter(Boolean).join(', ');
 }
 
-/** What the storage holds after a row: bold if the row changed it. */
-function held({ rows }: Diagram, index: number, column: string): string {
+/** Returns a stored value after a row, in bold if the row changed it. */
+function storedValue({ rows }: Diagram, index: number, column: string): string {
   const value = rows[index].storage?.[column];
   if (value === undefined) return '';
   const before = rows.slice(0, index).findLast(({ storage }) => storage?.[column] !== undefined);
@@ -140,7 +150,7 @@ function sentence({ who, says, aside, lost, violation, muted }: TraceRow, lanes:
   return printable(parts.filter(Boolean).join(' ') + (violation ? ` <br>${bold(violation)}` : ''));
 }
 
-/** No line breaks between a number and its `s`. */
+/** Prevents a line break between a number and its unit. */
 function keepUnits(text: string): string {
   return text.replace(/(?<=\d) (?=m?s\b)/g, '\u00a0');
 }

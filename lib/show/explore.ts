@@ -1,14 +1,17 @@
+// Displays the model checker's result: a sentence for each property, and a picture of a
+// counterexample.
 import countBy from 'lodash/countBy';
 import { checkWorld, type Exploration, type PropertyResult } from '../explore/explore';
 import type { Trace } from '../sim/trace';
 import { type Letters, mustHold, type World } from '../explore/world';
 import { modelTimeline, stateTable } from './model-run';
-import { bold, letters, paragraph, quiet, type Shown, stack } from './shown';
+import { bold, colouredOrdering, paragraph, quiet, type Shown, stack } from './shown';
 import { timeline } from './timeline';
 import { words } from './words';
 
 /**
- * Plays a world in all its orderings, says what came of each property, and shows the shortest run that fails.
+ * Runs a world in all its orderings, and returns the counts for each property. A notebook displays
+ * the result as a verdict on each property, with the shortest counterexample.
  *
  * @example
  * explore(failover) // ✗ Property "one holder" was violated in 6 of 24 orderings. …
@@ -19,13 +22,13 @@ export function explore<State>(
 ): Shown & Exploration {
   const result = checkWorld(world);
   const required = result.properties.filter(mustHold);
-  const happenings = result.properties.filter(
+  const outcomes = result.properties.filter(
     ({ kind, ok }) => kind === 'sometimes' || (kind === 'progress' && !ok),
   );
   // Only one run is drawn, so its property comes last, directly above the picture.
   const drawn =
     required.find(({ ok }) => !ok) ?? required.find(({ falseOnTheWay }) => falseOnTheWay);
-  const parts = [...happenings, ...required]
+  const parts = [...outcomes, ...required]
     .filter((property) => property !== drawn)
     .map((property) => paragraph(`${verdict(property, result)}.`));
   if (drawn) {
@@ -79,14 +82,14 @@ function verdict(
   if (!ok) {
     const when = kind === 'invariants' ? '' : ' at the end of the run';
     const example = counterexample
-      ? `The shortest counterexample is ${letters(counterexample)}`
+      ? `The shortest counterexample is ${colouredOrdering(counterexample)}`
       : 'No choice of steps can avoid the violation';
     return `✗ Property ${name} was violated${when} in ${words(failsIn)} of ${total}. ${example}`;
   }
   const where = kind === 'invariants' ? 'in every state' : 'at the end';
   const held = `Property ${name} held ${where} of ${orderings === 1n ? 'the only ordering' : `all ${total}`}`;
   return falseOnTheWay
-    ? `⚠ ${held}, but it was temporarily false after ${letters(falseOnTheWay)}`
+    ? `⚠ ${held}, but it was temporarily false after ${colouredOrdering(falseOnTheWay)}`
     : `${tick} ${held}`;
 }
 
@@ -119,7 +122,7 @@ function caveats({
   return sentences;
 }
 
-/** Whether the world's `end` is part of the failure. */
+/** Returns whether the picture has to include the world's `end` in order to show the violation. */
 function needsEnd<State>(
   world: World<State>,
   { kind, name, counterexample }: PropertyResult,

@@ -1,5 +1,7 @@
+// The course's architecture diagrams. Unlike timelines, they are fixed drawings.
 import { COLOURS, Shown, svgImage } from './shown';
 
+/** The names that `figure` accepts. */
 export type FigureName = 'two places, two jobs' | 'ShopStream';
 
 /**
@@ -98,7 +100,10 @@ function box(
   );
 }
 
-/** From the box around a point to the row of boxes below it. The label faces the figure's centre. */
+/**
+ * Draws an arrow from the box at a point to the row below, with its label towards the figure's
+ * centre.
+ */
 function arrowDown([x, y]: Point, colour: string, label: string): string {
   const from = y + BOX_HEIGHT / 2;
   const to = y + (MIDDLE - TOP) - BOX_HEIGHT / 2 - 3;

@@ -1,3 +1,4 @@
+// Flowcharts for a series of yes-or-no questions.
 import { bold, COLOURS, escape, Shown } from './shown';
 import { printable } from './text';
 

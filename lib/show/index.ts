@@ -1,3 +1,5 @@
+// Pictures, tables and text that are made from result data. A notebook draws each of them, and a
+// terminal prints its text form. shown.ts has the type that makes both possible.
 export { dataTable } from './data-table';
 export { chart, lineChart, violationChart } from './chart';
 export { explore } from './explore';

@@ -1,9 +1,10 @@
+// Draws the graphical part of a timeline as SVG: lanes, lease bars, arrows and tokens.
 import type { TraceRow } from '../sim/trace';
 import { type Bar, type Diagram, isEvent, isViolation } from './diagram';
 import { COLOURS, escape } from './shown';
 import { printable } from './text';
 
-/** The measures and colours of a run's picture. */
+/** The sizes and colours of a timeline. */
 export interface RunLook {
   /** The distance between lanes, in px. */
   lane: number;
@@ -11,27 +12,33 @@ export interface RunLook {
   row: number;
   /** Whether there's a column for the time. */
   times: boolean;
-  /** Inline SVG, which can use CSS variables, instead of images, which survive in saved notebooks. */
+  /**
+   * Whether to use inline SVG, which can use CSS variables. Otherwise the lanes are images, because
+   * Jupyter removes inline SVG from saved outputs.
+   */
   inline: boolean;
-  /** For `A`, `B`, `C`, `violation` and `grey`. Clients with other names get the first three in turn. */
+  /**
+   * The colours of `A`, `B`, `C`, `violation` and `grey`. A client with another name gets the first
+   * unused colour among A, B and C.
+   */
   colours: Readonly<Record<string, string>>;
-  /** The same for names, where they need more contrast. */
+  /** The colours of clients' names, if text needs more contrast than lines do. */
   textColours?: Readonly<Record<string, string>>;
 }
 
-/** Below the bottom of any row. Lanes are drawn down to here, so they stay whole when a sentence wraps. */
-const FAR = 2_000;
+/** Lanes extend this far below the top of a row, so that they have no gap when a sentence wraps. */
+const LANE_BOTTOM = 2_000;
 const BAR_RADIUS = 11;
 const LETTER_WIDTH = { plain: 7, bold: 8.5 };
 const NAME_HEIGHT = 14;
 const NAME_GAP = 4;
-const LONGEST_NAME = 12;
-/** With more lanes than this they move closer, to leave room for the sentences. */
+const MAX_NAME_LENGTH = 12;
+/** If there are more lanes than this, they move closer together to leave room for the sentences. */
 const ROOMY_LANES = 4;
 /** A wide picture that has no columns of values has room for more lanes. */
 const ROOMY_LANES_WITHOUT_COLUMNS = 7;
 const WIDE_LANE = 40;
-const NARROWEST_LANE = 26;
+const MIN_LANE_DISTANCE = 26;
 const PALETTE = ['A', 'B', 'C'];
 
 /** Draws the lanes of a run as SVG elements, one slice for each row. Time runs down. */
@@ -41,7 +48,7 @@ export class Lanes {
   private readonly distance: number;
   private readonly left: number;
   private readonly names: string[];
-  /** Names that would touch take turns on this many lines. */
+  /** The number of lines over which the lanes' names are staggered, so that they don't overlap. */
   private readonly nameLines: number;
   private readonly middle: number;
 
@@ -51,22 +58,23 @@ export class Lanes {
   ) {
     const { lanes } = diagram;
     this.names = lanes.map(shortName);
-    const halves = this.names.map((name, i) => {
+    const halfWidths = this.names.map((name, i) => {
       const weight = diagram.clients.includes(lanes[i]) ? 'bold' : 'plain';
       return Math.floor((name.length * LETTER_WIDTH[weight]) / 2);
     });
     const hasRoom = diagram.columns.length === 0 && look.lane >= WIDE_LANE;
     const share = Math.min(1, (hasRoom ? ROOMY_LANES_WITHOUT_COLUMNS : ROOMY_LANES) / lanes.length);
-    this.distance = Math.max(NARROWEST_LANE, Math.round(look.lane * share));
-    this.left = Math.max(14, ...halves.map((half, i) => half - i * this.distance));
-    const ends = halves.map((half, i) => i * this.distance + Math.max(14, half));
+    this.distance = Math.max(MIN_LANE_DISTANCE, Math.round(look.lane * share));
+    this.left = Math.max(14, ...halfWidths.map((half, i) => half - i * this.distance));
+    const ends = halfWidths.map((half, i) => i * this.distance + Math.max(14, half));
     this.width = this.left + Math.max(0, ...ends);
-    const needed = halves.slice(1).map((half, i) => half + NAME_GAP + halves[i]);
+    const needed = halfWidths.slice(1).map((half, i) => half + NAME_GAP + halfWidths[i]);
     this.nameLines = Math.ceil(Math.max(1, ...needed) / this.distance);
     this.headHeight = this.nameLines * NAME_HEIGHT + 4;
     this.middle = look.row / 2;
   }
 
+  /** Returns the SVG elements of the lanes' names. */
   head(): string {
     const { lanes, clients } = this.diagram;
     const labels = lanes.map((lane, i) => {
@@ -79,6 +87,7 @@ export class Lanes {
     return labels.join('');
   }
 
+  /** Returns the SVG elements of one row. */
   slice(row: number): string {
     const { lanes, rows } = this.diagram;
     const marks = this.marks(rows[row]) + this.violation(rows[row]);
@@ -88,6 +97,7 @@ export class Lanes {
     );
   }
 
+  /** Returns the colour in which to write a lane's name. */
   textColour(lane: string): string {
     return this.look.textColours?.[this.colourName(lane)] ?? this.colour(lane);
   }
@@ -96,10 +106,10 @@ export class Lanes {
     const { bars, rows, clients } = this.diagram;
     const bar = bars.find((each) => each.lane === lane && each.from <= row && row <= each.to);
     const thickness = clients.includes(lane) ? 2 : 4;
-    // The line leaves out what lies on it, since no colour could cover it in both themes.
+    // The line has a gap for a bar or a mark, because no fill colour would hide it in both themes.
     const [top, bottom] = bar ? this.extent(bar, row) : this.gap(lane, rows[row]);
     const x = this.x(lane);
-    const path = `M${x} 0V${Math.max(0, top)}M${x} ${bottom}V${FAR}`;
+    const path = `M${x} 0V${Math.max(0, top)}M${x} ${bottom}V${LANE_BOTTOM}`;
     return line(path, this.colour(lane), thickness) + (bar ? this.bar(bar, row) : '');
   }
 
@@ -111,7 +121,10 @@ export class Lanes {
 
   private extent({ from, to, expiredMs }: Bar, row: number): [number, number] {
     const end = expiredMs === undefined ? this.middle + BAR_RADIUS : this.middle;
-    return [row === from ? this.middle - BAR_RADIUS : -2 * BAR_RADIUS, row === to ? end : FAR];
+    return [
+      row === from ? this.middle - BAR_RADIUS : -2 * BAR_RADIUS,
+      row === to ? end : LANE_BOTTOM,
+    ];
   }
 
   private bar(bar: Bar, row: number): string {
@@ -121,7 +134,7 @@ export class Lanes {
     const fill = bar.kind === 'lease' ? `fill="${colour}" fill-opacity="0.2"` : 'fill="none"';
     const outline = `<rect x="${x - BAR_RADIUS}" y="${top}" width="${2 * BAR_RADIUS}" height="${bottom - top}" rx="${BAR_RADIUS}" stroke="${colour}" stroke-width="1.5" ${fill}/>`;
     if (bar.kind === 'pause') {
-      // Hatched by a wide, dashed, skewed line: a pattern would need an id that's unique in the page.
+      // The hatching is a wide, dashed, skewed line, because an SVG pattern would need a unique id.
       const hatching = `stroke-dasharray="1 3" transform="translate(${x}) skewY(-30)"`;
       return (
         outline + line(`M0 ${4 * Math.round((top + 6) / 4)}V${bottom - 6}`, grey, 13, hatching)
@@ -189,11 +202,11 @@ export class Lanes {
   }
 }
 
-/** Keeps the end too, where names such as `importer-pod-1` differ. */
+/** Shortens a long name in the middle, because names such as `importer-pod-1` differ at the end. */
 function shortName(name: string): string {
   const characters = [...printable(name)];
-  if (characters.length <= LONGEST_NAME) return characters.join('');
-  return [...characters.slice(0, LONGEST_NAME - 4), '…', ...characters.slice(-3)].join('');
+  if (characters.length <= MAX_NAME_LENGTH) return characters.join('');
+  return [...characters.slice(0, MAX_NAME_LENGTH - 4), '…', ...characters.slice(-3)].join('');
 }
 
 function line(path: string, colour: string, width: number, more = ''): string {
@@ -216,7 +229,7 @@ function cross(x: number, y: number, colour: string): string {
   return line(`M${x - 4.5} ${y - 4.5}l9 9m0 -9l-9 9`, colour, 2.5);
 }
 
-/** A token: its number on a disc, which grows with the digits. */
+/** Draws a token as a number on a disc, which is wider if the number has more digits. */
 function disc(x: number, y: number, token: number, colour: string): string {
   const digits = String(token);
   const width = 8 + 8 * digits.length;

@@ -1,8 +1,9 @@
-// Shows one run of a model: as a sequence diagram if the model labels its steps, and otherwise as a table.
+// Shows one run of a model: as a sequence diagram if the model labels its steps, and otherwise as a
+// table.
 import type { TraceRow } from '../sim/trace';
 import { ModelError, type StepLabel, type World } from '../explore/world';
 import { columnsOf, tableOf } from './data-table';
-import { bold, escape, letters, quiet, type Shown } from './shown';
+import { bold, colouredOrdering, escape, quiet, type Shown } from './shown';
 import { timeline } from './timeline';
 import { words } from './words';
 
@@ -57,7 +58,7 @@ export function stateTable<State>(world: World<State>, ordering: string, withEnd
       (before.get(name) === after.get(name) ? quiet : bold)(words(after.get(name))),
     );
   const body = steps.map((step) => [
-    `${step.letter === undefined ? quiet('end') : letters(step.letter)} ${escape(changesOf(step))}`,
+    `${step.letter === undefined ? quiet('end') : colouredOrdering(step.letter)} ${escape(changesOf(step))}`,
     ...cells(step.before, step.after),
   ]);
   return tableOf(['', ...names.map(escape)], [[quiet('start'), ...cells(start, start)], ...body]);

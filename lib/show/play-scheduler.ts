@@ -1,3 +1,4 @@
+// Embeds the scheduler game in a notebook, and links runs to it. The game itself is in lib/site.
 import countBy from 'lodash/countBy';
 import { accountWorld } from '../sim/account';
 import type { Step, Trace } from '../sim/trace';
@@ -8,7 +9,10 @@ const NOT_RUN = "Run this cell in the course's JupyterLab to start the game.";
 const NOT_SERVED =
   'This Jupyter server does not provide the game. To play it, open the course with npm start.';
 
-/** Loads the game only where it's served. An exported notebook keeps its sentence, and another Jupyter gets advice. */
+/**
+ * Loads the game only if the Jupyter server provides it, and otherwise says how to start one that
+ * does. In an exported notebook it does nothing.
+ */
 const LOADER = `
 document.querySelectorAll('.jp-LabShell iframe[data-game][hidden]').forEach(async (frame) => {
   if (!(await fetch(frame.dataset.game, { method: 'HEAD' })).ok) {
@@ -23,20 +27,20 @@ document.querySelectorAll('.jp-LabShell iframe[data-game][hidden]').forEach(asyn
 /**
  * Shows a game in which you choose the order of two clients' steps and try to cause a lost update.
  *
- * @param word the steps to begin with
+ * @param ordering the steps that have already been taken when the game opens.
  *
  * @example
  * playScheduler('AAPBB', 'WRITES_ONLY')
  */
-export function playScheduler(word = '', storage: Fencing = 'NONE'): Shown {
-  const frame = `<iframe data-game="${addressOf(storage, word)}" hidden title="Play the scheduler" style="width:100%;height:600px;border:0"></iframe>`;
+export function playScheduler(ordering = '', storage: Fencing = 'NONE'): Shown {
+  const frame = `<iframe data-game="${addressOf(storage, ordering)}" hidden title="Play the scheduler" style="width:100%;height:600px;border:0"></iframe>`;
   return new Shown(
     `<div class="scheduler"><p>${NOT_RUN}</p>${frame}<script>${LOADER}</script></div>`,
     NOT_RUN,
   );
 }
 
-/** Replaces each game in a result's HTML. The address is escaped, ready for an attribute. */
+/** Returns the HTML with each game replaced by what `draw` makes of its HTML-escaped address. */
 export function redrawGames(html: string, draw: (address: string) => string): string {
   return html.replace(
     /<div class="scheduler">.*?data-game="([^"]*)".*?<\/div>/gs,
@@ -44,18 +48,23 @@ export function redrawGames(html: string, draw: (address: string) => string): st
   );
 }
 
-/** A link that opens a run in the game, if an update was lost there and the game can play it. */
-export function linkToGame({ lostUpdate, word = '', options }: Partial<Trace>): string {
+/**
+ * Returns a link that opens a run in the game, or '' unless the run loses an update and is
+ * playable.
+ */
+export function linkToGame({ lostUpdate, word: ordering = '', options }: Partial<Trace>): string {
   if (!lostUpdate || !options || typeof options.storage !== 'string') return '';
   if (options.convention === 'continue') return '';
   const { letters } = accountWorld(options);
-  const isPlayable = Object.entries(countBy(word)).every(([each, times]) => times <= letters[each]);
+  const isPlayable = Object.entries(countBy(ordering)).every(
+    ([each, times]) => times <= letters[each],
+  );
   if (!isPlayable) return '';
-  const address = addressOf(options.storage, word, options.steps);
-  // The style writes the link's text. It's dropped where there's no game, such as on GitHub.
-  // nbconvert keeps styles, and is known by the class of its body.
+  const address = addressOf(options.storage, ordering, options.steps);
+  // The link's text comes from the style, so the link is invisible where styles are removed, as on
+  // GitHub. An nbconvert export keeps styles but has no game, so the second rule hides the link there.
   return `<style>.play::before{content:"Play this run"}body.jp-Notebook .play{display:none}</style><p><a class="play" aria-label="Play this run" href="${address}"></a></p>`;
 }
 
-const addressOf = (storage: Fencing, word: string, steps: readonly Step[] = []) =>
-  escape(`/static/play.html#${[storage, word, ...steps]}`);
+const addressOf = (storage: Fencing, ordering: string, steps: readonly Step[] = []) =>
+  escape(`/static/play.html#${[storage, ordering, ...steps]}`);

@@ -1,3 +1,5 @@
+// Displays the results of `race`. This is separate from lib/race, which imports nothing else from
+// lib.
 import * as core from '../race/browser';
 import type { RaceOptions, RaceResult, RaceShared, RaceStep } from '../race/browser';
 import { type Report, reportOf, reportText } from '../race/core/report';

@@ -1,3 +1,4 @@
+// Recorded timelines, for the cells of lesson 21 on a machine that can't run kube-apiserver.
 import type { RunPicture } from './diagram';
 import runs from './recorded-runs.json';
 import { recordedNotice } from './recorded';
@@ -13,7 +14,9 @@ export type RecordedRunName = 'Lease expiry' | 'takeover' | 'leaseTransitions';
  */
 export function recordedRun(name: RecordedRunName, cause: Error): Shown {
   if (!Object.hasOwn(runs, name)) {
-    throw new RangeError(`There is no recorded run called '${name}'.`);
+    throw new RangeError(
+      `There is no recorded run called '${name}'. Use one of: ${Object.keys(runs).join(', ')}.`,
+    );
   }
   const run = runs[name] as RunPicture;
   return stack(recordedNotice(cause), timeline(run, { legend: run.legend }));

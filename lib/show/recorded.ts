@@ -1,3 +1,4 @@
+// Recorded results, for the cells whose server program isn't available on this machine.
 import type { TraceRow } from '../sim/trace';
 import { dataTable } from './data-table';
 import results from './recorded.json';
@@ -9,12 +10,15 @@ import { timeline } from './timeline';
 export type RecordedExperiment = 'clock jump' | 'ZooKeeper';
 
 /**
- * Shows what an experiment gave when the course was written, below a notice that says why it couldn't run here. The text
- * that follows the cell then still makes sense. A test keeps `recorded.json` equal to the lessons' saved outputs.
+ * Shows an experiment's result from when the course was written, below a notice that says why the
+ * experiment couldn't run here, so that the text after the cell still makes sense. A test keeps
+ * `recorded.json` equal to the lessons' saved outputs.
  */
 export function recordedResult(experiment: RecordedExperiment, cause: Error): Shown {
   if (!Object.hasOwn(results, experiment)) {
-    throw new RangeError(`There is no recorded result called '${experiment}'.`);
+    throw new RangeError(
+      `There is no recorded result called '${experiment}'. Use one of: ${Object.keys(results).join(', ')}.`,
+    );
   }
   const jump = results['clock jump'];
   return stack(

@@ -1,3 +1,4 @@
+// `Shown`, the result type of everything in this directory, and the helpers that build its HTML.
 import lodashEscape from 'lodash/escape';
 import unescape from 'lodash/unescape';
 import { printable } from './text';
@@ -21,7 +22,7 @@ export class Shown {
   }
 }
 
-/** One below the other. */
+/** Returns a result that shows the parts one below the other. */
 export function stack(...parts: Shown[]): Shown {
   return new Shown(
     parts.map(({ html }) => html).join(''),
@@ -29,11 +30,12 @@ export function stack(...parts: Shown[]): Shown {
   );
 }
 
+/** Returns a paragraph of HTML, whose text form is the same content without the tags. */
 export function paragraph(html: string): Shown {
   return new Shown(`<p>${html}</p>`, printable(unescape(html.replace(/<[^>]*>/g, ''))));
 }
 
-/** Shades that can be read on JupyterLab's white and on its black. */
+/** Colours that are legible in both the light and the dark theme of JupyterLab. */
 export const COLOURS: Record<string, string> = {
   A: '#1c7fc0',
   B: '#c85801',
@@ -42,8 +44,8 @@ export const COLOURS: Record<string, string> = {
   grey: '#797979',
 };
 
-/** Letters as HTML, each client's in its colour. */
-export function letters(ordering: string): string {
+/** Returns an ordering as HTML, with each client's letters in that client's colour. */
+export function colouredOrdering(ordering: string): string {
   return [...ordering]
     .map((letter) =>
       COLOURS[letter] ? `<b style="color:${COLOURS[letter]}">${letter}</b>` : bold(letter),
@@ -51,12 +53,17 @@ export function letters(ordering: string): string {
     .join('');
 }
 
+/** Returns the text as bold HTML. */
 export const bold = (text: string): string => `<b>${escape(text)}</b>`;
+/** Returns the text as faint HTML. */
 export const quiet = (text: string): string => `<span style="opacity:0.65">${escape(text)}</span>`;
-/** With a type of its own: lodash's types would cost each notebook's first import 100 ms. */
+/**
+ * Returns the text with HTML's special characters escaped. The type is written out because loading
+ * lodash's types would add 100 ms to each notebook's first import.
+ */
 export const escape: (text: string) => string = lodashEscape;
 
-/** An SVG as an image, since notebooks strip an inline one from saved results. */
+/** Returns an `<img>` element for an SVG, because Jupyter removes inline SVG from saved outputs. */
 export function svgImage(svg: string, alt: string, attributes = 'style="max-width:100%"'): string {
   // btoa takes only Latin-1.
   const ascii = svg.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`);
@@ -64,7 +71,7 @@ export function svgImage(svg: string, alt: string, attributes = 'style="max-widt
 }
 
 function forNotebook(html: string): string {
-  // Jupyter would set what stands between two dollar signs, as in SQL's `$1 AND $2`, as a formula.
+  // Jupyter would typeset the text between two dollar signs, as in SQL's `$1 AND $2`, as a formula.
   const looksLikeTex = /\$|\\[([b]/.test(html);
   return (
     FOLDED + (looksLikeTex ? `<div class="mathjax_ignore tex2jax_ignore">${html}</div>` : html)
@@ -76,10 +83,9 @@ interface TslabGlobal {
 }
 
 /**
- * Plain tslab only prints a cell's value, so the value has to display itself while it's being printed. The kernel's own
- * `require` gives the tslab that's running, and keeps it out of browser bundles.
- *
- * @returns false anywhere else.
+ * Displays data if the kernel is plain tslab, and returns whether it is. That kernel only prints a
+ * cell's value, so the value has to display itself while it is being printed. Using the kernel's
+ * own `require` finds the running copy of tslab, and keeps tslab out of browser bundles.
  */
 export function showOnTslab(type: string, data: unknown): boolean {
   const kernel = (globalThis as TslabGlobal).__tslab__;

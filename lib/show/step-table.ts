@@ -1,9 +1,13 @@
+// Shows a run as a table instead of a timeline.
 import type { Trace, TraceRow } from '../sim/trace';
 import { dataTable } from './data-table';
 import { heading } from './diagram';
 import type { Shown } from './shown';
 
-/** A run as a table: when each step was over, who took it, its result, and what the storage held then. */
+/**
+ * Returns a table with a row for each step of a run: the time at which the step ended, the client,
+ * its token, the result, and the stored values afterwards.
+ */
 export function stepTable(
   { rows, title: name }: Pick<Trace, 'rows' | 'title'>,
   title = name,

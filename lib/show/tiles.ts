@@ -1,3 +1,4 @@
+// Shows the outcomes of many orderings at once, as grids with one symbol for each ordering.
 import chunk from 'lodash/chunk';
 import countBy from 'lodash/countBy';
 import type { RunOutcome } from '../sim/scenarios';
@@ -7,32 +8,38 @@ import { printable } from './text';
 
 const COLUMNS = 20;
 
-/** Characters, not a drawing: each can have a tooltip in a saved notebook, and they need no styles. */
-const DOTS: Record<RunOutcome, { dot: string; colour: string; means: string }> = {
-  lost: { dot: '○', colour: COLOURS.violation, means: 'an update is lost' },
-  refused: { dot: '×', colour: INK, means: 'a request is rejected' },
-  fine: { dot: '·', colour: COLOURS.grey, means: 'neither happens' },
-};
-
-/** The dots' colours for a chart: `color: { field: 'outcome', scale: OUTCOME_SCALE }`. */
-export const OUTCOME_SCALE: { domain: string[]; range: string[] } = {
-  domain: Object.keys(DOTS),
-  range: Object.values(DOTS).map(({ colour }) => colour),
+/**
+ * The symbols are characters, so that they have tooltips in a saved notebook and need no styles.
+ */
+const SYMBOLS: Record<RunOutcome, { symbol: string; colour: string; means: string }> = {
+  lost: { symbol: '○', colour: COLOURS.violation, means: 'an update is lost' },
+  refused: { symbol: '×', colour: INK, means: 'a request is rejected' },
+  fine: { symbol: '·', colour: COLOURS.grey, means: 'neither happens' },
 };
 
 /**
- * Draws a dot for each ordering: how many lose an update, how many only have a refusal.
+ * The outcomes' colours, for use in a chart: `color: { field: 'outcome', scale: OUTCOME_SCALE }`.
+ */
+export const OUTCOME_SCALE: { domain: string[]; range: string[] } = {
+  domain: Object.keys(SYMBOLS),
+  range: Object.values(SYMBOLS).map(({ colour }) => colour),
+};
+
+/**
+ * Draws grids with a symbol for each ordering, which shows whether the ordering loses an update,
+ * has a rejected request, or neither.
  *
- * @param panels the outcomes of each panel's orderings, always in the same order.
- * @param orderings those orderings, so that each dot can tell its own.
+ * @param panels the outcomes for each grid, by its title. Every grid lists the orderings in the
+ *   same order.
+ * @param orderings the orderings themselves, which become the symbols' tooltips.
  */
 export function tiles(
   panels: Record<string, readonly RunOutcome[]>,
   orderings?: readonly string[],
 ): Shown {
   const drawn = Object.entries(panels).map(([name, outcomes]) => panel(name, outcomes, orderings));
-  const key = Object.entries(DOTS).map(
-    ([outcome, { means }]) => `${dotOf(outcome as RunOutcome)}&nbsp;${escape(means)}`,
+  const key = Object.entries(SYMBOLS).map(
+    ([outcome, { means }]) => `${symbolOf(outcome as RunOutcome)}&nbsp;${escape(means)}`,
   );
   const hint = orderings
     ? `<br>${quiet('Point at a symbol to see its ordering, or click the counts below a grid for a list.')}`
@@ -47,11 +54,13 @@ function panel(
   orderings?: readonly string[],
 ): Shown {
   if (orderings && orderings.length !== outcomes.length) {
-    throw new Error(`'${name}' has ${outcomes.length} outcomes for ${orderings.length} orderings.`);
+    throw new Error(
+      `The panel '${name}' has ${outcomes.length} outcomes for ${orderings.length} orderings. Pass one outcome for each ordering.`,
+    );
   }
-  const dots = outcomes.map((outcome, i) => dotOf(outcome, orderings?.[i]));
-  // Characters are higher than their line. Unclipped, a dot would show the tooltip of the one below.
-  const grid = chunk(dots, COLUMNS).map(
+  const symbols = outcomes.map((outcome, i) => symbolOf(outcome, orderings?.[i]));
+  // Each line is clipped, because its characters would otherwise cover the tooltips of the line above.
+  const grid = chunk(symbols, COLUMNS).map(
     (line) =>
       `<div style="overflow:hidden"><samp style="font-size:14px;line-height:0">${line.join('')}</samp></div>`,
   );
@@ -63,25 +72,27 @@ function panel(
     `<div aria-hidden="true" style="${style}">${grid.join('')}</div>`,
     orderings ? listOf(summary, outcomes, orderings) : paragraph(summary).html,
   ];
-  // Side by side where there's room, and one below the other without styles.
+  // Panels appear side by side if there is room, and one below the other if styles are removed.
   return new Shown(
     `<div style="display:inline-block;vertical-align:top;width:170px;margin:0 14px 12px 0;font-size:14px">${html.join('')}</div>`,
     printable(`${name}: ${summary}`),
   );
 }
 
-function dotOf(outcome: RunOutcome, ordering?: string): string {
-  if (!Object.hasOwn(DOTS, outcome)) {
+function symbolOf(outcome: RunOutcome, ordering?: string): string {
+  if (!Object.hasOwn(SYMBOLS, outcome)) {
     throw new Error(`An outcome is 'lost', 'refused' or 'fine', not '${outcome}'.`);
   }
-  const { dot, colour } = DOTS[outcome];
+  const { symbol, colour } = SYMBOLS[outcome];
   const title = ordering === undefined ? '' : ` title="${escape(ordering)}"`;
   // The other symbols inherit the theme's text colour, which keeps the saved output small.
   const style = outcome === 'lost' ? ` style="color:${colour};font-weight:bold"` : '';
-  return `<span${title}${style}>${dot}</span>`;
+  return `<span${title}${style}>${symbol}</span>`;
 }
 
-/** For those who can't point: on a phone, or with a keyboard. */
+/**
+ * Lists the orderings for readers who can't see a tooltip, because they use a phone or a keyboard.
+ */
 function listOf(
   summary: string,
   outcomes: readonly RunOutcome[],

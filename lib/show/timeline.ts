@@ -1,3 +1,4 @@
+// The timeline of a run: its title, its picture (see draw-run.ts) and its text form.
 import { depositsOf, seconds } from '../sim/narrate';
 import type { Trace } from '../sim/trace';
 import { heading, type RunPicture, showsTimes } from './diagram';
@@ -6,19 +7,23 @@ import { linkToGame } from './play-scheduler';
 import { bold, paragraph, Shown, stack } from './shown';
 import { printable } from './text';
 
+/** The options of `timeline`. */
 export interface TimelineOptions {
-  /** The sentence to see. Without one, it's the run's name, or says how the run ended. */
+  /**
+   * The title above the picture. The default is the run's title, or a sentence about how it ended.
+   */
   title?: string;
-  /** The lanes, if they should be there before anything happens in them. */
+  /** Lanes to draw first, even if nothing happens in them. */
   lanes?: readonly string[];
-  /** Says below the picture how to read it. */
+  /** Whether to explain the picture's symbols below it. */
   legend?: boolean;
   /** Whether to show the time. By default, it is shown unless the whole run takes place at time 0. */
   times?: boolean;
 }
 
 /**
- * Draws a run from top to bottom: who asked whom with which token, and what the storage held afterwards.
+ * Draws a run as a sequence diagram, with time running downwards. It shows each request with its
+ * token, and the stored values afterwards.
  *
  * @param titleOrOptions the title alone, or all options.
  * @param names the same as the option `lanes`.
@@ -32,22 +37,25 @@ export function timeline(
   names?: string[],
 ): Shown {
   const options = typeof titleOrOptions === 'string' ? { title: titleOrOptions } : titleOrOptions;
-  const { title = trace.title ?? ending(trace), lanes = names, legend, times } = options;
+  const { title = trace.title ?? defaultTitle(trace), lanes = names, legend, times } = options;
   const picture = { rows: trace.rows, lanes, legend, servers: trace.servers, times };
-  const run = new Shown(drawRunWithData(picture) + linkToGame(trace), plain(picture));
+  const run = new Shown(drawRunWithData(picture) + linkToGame(trace), textForm(picture));
   return title ? stack(paragraph(bold(title)), run) : run;
 }
 
-/** A line for each row that can be read alone, as a screen reader does in the game. */
-function plain(picture: RunPicture): string {
+/**
+ * Returns a line for each row. Each line makes sense alone, because the game has a screen reader
+ * announce them one at a time.
+ */
+function textForm(picture: RunPicture): string {
   const hasTimes = showsTimes(picture);
   const lines = picture.rows.map(({ atMs, who, says, aside, token, storage = {} }) => {
     const sentence = [who, says, aside].filter(Boolean).join(' ');
-    const held = Object.entries(storage).map(([key, value]) => `${heading(key)} ${value}`);
+    const stored = Object.entries(storage).map(([key, value]) => `${heading(key)} ${value}`);
     return [
       hasTimes ? `${seconds(atMs).padStart(5)}  ${sentence}` : sentence,
       token === undefined ? '' : `token ${token}`,
-      held.join(', '),
+      stored.join(', '),
     ].map(printable);
   });
   const widths = [0, 1, 2].map((column) => Math.max(...lines.map((line) => line[column].length)));
@@ -60,7 +68,7 @@ function plain(picture: RunPicture): string {
     .join('\n');
 }
 
-function ending({ rows, finalBalance }: Pick<Trace, 'rows'> & Partial<Trace>): string {
+function defaultTitle({ rows, finalBalance }: Pick<Trace, 'rows'> & Partial<Trace>): string {
   const loss = rows.findLast((row) => row.lost);
   if (loss) {
     const lost = loss.overwrote ? depositsOf(loss.overwrote) : loss.lost;

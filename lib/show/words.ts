@@ -1,9 +1,13 @@
+// Formats any value for a table cell.
 import { printable } from './text';
 
-const NOTHING = '–';
-const DEEPEST = 6;
+const EMPTY = '–';
+const MAX_DEPTH = 6;
 
-/** Any value as a reader would write it: 1,234, yes, or A 1, B 2. Nothing is a dash. */
+/**
+ * Returns a value as readable text, such as `1,234`, `yes` or `A 1, B 2`. An empty value becomes a
+ * dash.
+ */
 export function words(value: unknown): string {
   return printable(describe(value, []));
 }
@@ -14,11 +18,11 @@ function describe(value: unknown, parents: object[]): string {
   if (typeof value === 'bigint') return value.toLocaleString('en-GB');
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (typeof value === 'function') return `function ${value.name}`.trim();
-  if (typeof value !== 'object' || value === null) return String(value ?? '') || NOTHING;
+  if (typeof value !== 'object' || value === null) return String(value ?? '') || EMPTY;
   if (parents.includes(value)) return '(circular)';
-  if (parents.length >= DEEPEST) return '…';
+  if (parents.length >= MAX_DEPTH) return '…';
   try {
-    return describeObject(value, (part) => describe(part, [...parents, value])) || NOTHING;
+    return describeObject(value, (part) => describe(part, [...parents, value])) || EMPTY;
   } catch {
     return '(unreadable)'; // a getter threw
   }
@@ -42,8 +46,8 @@ function describeObject(value: object, part: (value: unknown) => string): string
   if (Array.isArray(value) || value instanceof Set || ArrayBuffer.isView(value)) {
     return Array.from(value as Iterable<unknown>, part).join(', ');
   }
-  // Errors, regular expressions and URLs have nothing to list, but can name themselves.
-  const namesItself =
+  // Errors, regular expressions and URLs have no fields to list, but they have a useful `toString`.
+  const hasOwnToString =
     typeof value.toString === 'function' && value.toString !== Object.prototype.toString;
-  return namesItself ? String(value) : pairs(Object.entries(value));
+  return hasOwnToString ? String(value) : pairs(Object.entries(value));
 }
