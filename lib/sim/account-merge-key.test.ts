@@ -9,26 +9,31 @@ import { orderings } from '../explore/orderings';
 import type { Step } from './trace';
 import type { Letters } from '../explore/world';
 
+/** Running every ordering is slow, so only `npm run test:all` uses the larger sizes. */
+const TEST_ALL = Boolean(process.env.LEASE_LAB_TEST_ALL);
+
 const RULES = (['NONE', 'WRITES_ONLY', 'READS_AND_WRITES', 'VERSION'] as const).flatMap((storage) =>
   (['start-over', 'continue'] as const).map((convention) => ({ storage, convention })),
 );
 
-test('merging equal runs counts the same as playing each', () => {
+test('merging runs gives the same counts as running every ordering', () => {
   const jobs: Step[][] = [
     ['acquire', 'read', 'write'],
     ['acquire', 'read', 'check', 'write'],
     ['acquire', 'read', 'renew', 'write'],
     ['read', 'write'],
   ];
-  const sizes: Letters[] = [
+  const small: Letters[] = [
     { A: 3, B: 3, P: 2 },
-    { A: 6, B: 4, P: 2 },
     { A: 2, B: 4, P: 3 },
+  ];
+  const large: Letters[] = [
+    { A: 6, B: 4, P: 2 },
     { A: 3, B: 2, C: 3, P: 1 },
   ];
   for (const rules of RULES) {
     for (const steps of jobs) {
-      for (const letters of sizes) {
+      for (const letters of TEST_ALL ? [...small, ...large] : small) {
         const world = accountWorld({ ...rules, steps, letters });
         const merged = countByMerging({ ...world, mergeKey: accountMergeKey });
         assert.deepEqual(
@@ -41,8 +46,8 @@ test('merging equal runs counts the same as playing each', () => {
   }
 });
 
-test('a summary counts the same as playing each ordering', () => {
-  const letters = { A: 3, B: 3, C: 3, P: 2 };
+test('a summary gives the same counts as running every ordering', () => {
+  const letters = { A: 3, B: 3, C: TEST_ALL ? 3 : 1, P: 2 };
   for (const rules of RULES) {
     const listed = [0, 0, 0];
     for (const ordering of orderings(letters)) {
