@@ -23,6 +23,7 @@ export interface AccountClient {
   done?: boolean;
 }
 
+/** The time on the clock when a run begins. */
 export const START_MS = 1_000;
 export const START_BALANCE = 100;
 export const LEASE_MS = 10_000;
@@ -66,6 +67,8 @@ export class AccountRun {
   private readonly record?: (event: Omit<AccountEvent, 'atMs'>) => void;
 
   /**
+   * Creates a run in which no step has been taken yet.
+   *
    * @param rows an array that receives the rows of the trace. Omit it if you need only the result,
    *   because the run is then about ten times as fast.
    */

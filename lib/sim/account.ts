@@ -42,7 +42,9 @@ export class AccountStory {
 
   /** Makes a client take these steps, and stops at the first that fails. Returns the story. */
   do(client: string, ...steps: Step[]): this {
-    steps.every((step) => this.run.take(client, step));
+    for (const step of steps) {
+      if (!this.run.take(client, step)) break;
+    }
     return this;
   }
 

@@ -12,9 +12,9 @@ const STORAGES: Fencing[] = ['NONE', 'WRITES_ONLY', 'READS_AND_WRITES', 'VERSION
 test('of 560 orderings, 108 lose an update, then 54, then none', () => {
   const lost = STORAGES.map((storage) => countByListing(accountWorld({ storage })).violations);
   assert.deepEqual(lost, [108, 54, 0, 0]);
-  const words = [...orderings({ A: 3, B: 3, P: 2 })];
-  assert.equal(new Set(words).size, 560);
-  const first = words.find((word) => runOrdering(word, { storage: 'NONE' }).lostUpdate);
+  const all = [...orderings({ A: 3, B: 3, P: 2 })];
+  assert.equal(new Set(all).size, 560);
+  const first = all.find((ordering) => runOrdering(ordering, { storage: 'NONE' }).lostUpdate);
   assert.equal(first, 'AAPBBABP');
 });
 
