@@ -1,9 +1,10 @@
+// Pictures, tables and text that are made from result data. A notebook draws each of them, and a
+// terminal prints its text form. shown.ts has the type that makes both possible.
 export { dataTable } from './data-table';
-export { chart } from './chart';
+export { chart, lineChart, violationChart } from './chart';
 export { explore } from './explore';
 export { figure, type FigureName } from './figures';
 export { flowchart, type FlowchartQuestion } from './flowchart';
-export { lineChart, violationChart } from './simple-charts';
 export { playScheduler } from './play-scheduler';
 export type { Shown } from './shown';
 export { stepTable } from './step-table';

@@ -12,9 +12,9 @@ const STORAGES: Fencing[] = ['NONE', 'WRITES_ONLY', 'READS_AND_WRITES', 'VERSION
 test('of 560 orderings, 108 lose an update, then 54, then none', () => {
   const lost = STORAGES.map((storage) => countByListing(accountWorld({ storage })).violations);
   assert.deepEqual(lost, [108, 54, 0, 0]);
-  const words = [...orderings({ A: 3, B: 3, P: 2 })];
-  assert.equal(new Set(words).size, 560);
-  const first = words.find((word) => runOrdering(word, { storage: 'NONE' }).lostUpdate);
+  const all = [...orderings({ A: 3, B: 3, P: 2 })];
+  assert.equal(new Set(all).size, 560);
+  const first = all.find((ordering) => runOrdering(ordering, { storage: 'NONE' }).lostUpdate);
   assert.equal(first, 'AAPBBABP');
 });
 
@@ -33,7 +33,7 @@ test('three clients lose as many updates as two independent models say', () => {
   assert.deepEqual(count('READS_AND_WRITES', 3), [369_600, 0]);
 });
 
-test('a lease is over at its expiry, and not a millisecond earlier', () => {
+test('a lease expires at expiresAtMs, and not a millisecond earlier', () => {
   const endingAfter = (ms: number) =>
     new AccountStory({ storage: 'NONE' })
       .do('A', 'acquire', 'read')
@@ -58,7 +58,7 @@ test('clients that continue lose 164, 110 and 0 updates', () => {
   );
 });
 
-test('refusals are counted, and a row says why as data', () => {
+test('rejections are counted, and a row records the stale token or version', () => {
   assert.deepEqual(
     scenario5().map(({ refused }) => refused),
     [0, 68, 178],
@@ -79,14 +79,14 @@ test('a P is the pause of the client that is in the middle of its job', () => {
   );
 });
 
-test("rows hold what the storage guards its balance with, also a learner's", () => {
+test("rows record the highest token or the version, also for a learner's own storage class", () => {
   assert.deepEqual(scenario(1, 'VERSION').rows.at(-1)!.storage, { balance: 160, version: 2 });
   const refuse = () => ({ kind: 'rejected' }) as const;
   const { rows } = scenario(1, () => ({ balance: 100, highest: 7, read: refuse, write: refuse }));
   assert.deepEqual(rows[0].storage, { balance: 100, highestToken: 7 });
 });
 
-test('a misspelt name is told the right ones', () => {
+test('the error for a misspelt name lists the valid names', () => {
   assert.throws(
     () => runOrdering('A', { storage: 'none' as never }),
     /Use one of NONE, WRITES_ONLY/,
