@@ -1,5 +1,5 @@
 // The search itself. It visits the tree of orderings depth first, counts the orderings in which
-// each property holds, and keeps the counterexamples counterexamples.
+// each property holds, and keeps the shortest counterexamples.
 import { type Model, type Path, unlessWorldThrows } from './model';
 import { foldOrderings } from './orderings';
 import { type Letters, ModelError, mustHold } from './world';
@@ -95,8 +95,8 @@ export function search<State>(
  * every key, because a state's future depends on those letters even if the `mergeKey` omits them.
  *
  * A world with many clients can be counted only with symmetry reduction, which treats the clients
- * as interchangeable. There the counts are sorted, so that `{ A: 1, B: 2 }` equals `{ A: 2, B: 1
- * }`, and the `mergeKey` has to distinguish the two if the difference matters.
+ * as interchangeable. There the counts are sorted, so that `{ A: 1, B: 2 }` equals
+ * `{ A: 2, B: 1 }`, and the `mergeKey` has to distinguish the two if the difference matters.
  */
 function lettersLeftKey(letters: Letters): (left: Letters) => string {
   const counts = Object.values(letters);

@@ -73,7 +73,7 @@ export function exploreCommand(args: string[] = []): Promise<void> {
       for (const setting of settings) replay(setting, ordering, json);
     } catch (error) {
       if (!(error instanceof ModelError)) throw error;
-      throw new Error(`${error.message} Use fewer clients or pauses, or try: ${legacyCommand}`);
+      throw new Error(`${error.message} You can also try: ${legacyCommand}`);
     }
   }
   return command({ help: HELP, options: OPTIONS, run }, args);
