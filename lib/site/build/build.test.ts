@@ -17,6 +17,7 @@ import { manifest } from '../../manifest';
 import { deadLinks } from '../test/addresses';
 import { BUILD } from '../test/site';
 import { readCourse } from './notebook';
+import { OutputDirectory } from './output-directory';
 
 const course = mkdtempSync(join(tmpdir(), 'lease-lab course-'));
 after(() => rmSync(course, { recursive: true }));
@@ -45,8 +46,9 @@ write(conflicted, '{\n<<<<<<< HEAD\n');
 write(empty, '{"cells":[]}');
 write('notebooks/00-start-here-Copy1.ipynb', '{');
 write('notebooks/notes.md', '## My notes');
-for (const file of ['.env', 'out/play.html', 'out/solutions/1.html', 'out/.git/HEAD'])
-  write(file, '');
+const earlierBuild = new OutputDirectory(join(course, 'out'));
+for (const file of ['play.html', 'solutions/1.html']) earlierBuild.write(file, '');
+for (const file of ['.env', 'out/CNAME', 'out/.git/HEAD']) write(file, '');
 const { status, stderr } = build('out');
 
 test('broken notebooks cost only their own pages, which say why', () => {
@@ -73,6 +75,10 @@ test('withheld solutions and hidden files are neither published nor linked', () 
     deadLinks(join(course, 'out')).filter((link) => !/\/\d\d-.*#/.test(link)),
     [],
   );
+});
+
+test('a file that no build wrote is kept', () => {
+  assert.ok(isPublished('CNAME'));
 });
 
 test('a directory that holds something else is left alone', () => {
