@@ -8,3 +8,21 @@ test('prose gets curly quotes, and a string literal keeps its own', () => {
     assert.equal(typeset(literal), literal);
   }
 });
+
+test('a quotation mark opens or closes a quotation, even if a tag or a symbol follows it', () => {
+  for (const expected of [
+    'Outcome “<b>A replies</b>” happened',
+    '<td>“<code>GET</code> failed”</td><td>“✓”</td>',
+    '“…and then” (“<i>why</i>?”), he asked<br>“$5”',
+    '<b>Outcome “</b><b>A</b>”',
+    '“READS_<wbr>”, and <b>“lock”</b>.',
+    'the ‘<i>safe</i>’ lock of the pods’ <b>owner</b>',
+  ]) {
+    for (const [double, single] of [
+      ['"', "'"],
+      ['&quot;', '&#39;'],
+    ]) {
+      assert.equal(typeset(expected.replace(/[“”]/g, double).replace(/[‘’]/g, single)), expected);
+    }
+  }
+});
