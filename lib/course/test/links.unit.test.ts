@@ -2,14 +2,15 @@ import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
+import GithubSlugger, { slug } from 'github-slugger';
 import partition from 'lodash/partition';
 import { marked, type Token } from 'marked';
 import { manifest } from '../../manifest';
 
 const CONTENTS = 'notebooks/README.md';
 const SUMMARY = 'notebooks/99-summary.ipynb';
-const READMES = ['.', 'notebooks', 'exercises', 'lib', 'lib/kernel', 'lib/race'].map((directory) =>
-  path.join(directory, 'README.md'),
+const READMES = ['.', 'notebooks', 'exercises', 'lib', 'lib/kernel', 'lib/race', 'lib/site'].map(
+  (directory) => path.join(directory, 'README.md'),
 );
 const notebooks = manifest.flatMap(({ file, solution }) => (solution ? [file, solution] : [file]));
 const lessons = manifest.filter(({ kind }) => kind === 'lesson');
@@ -19,6 +20,12 @@ for (const file of [...notebooks, ...READMES]) {
     for (const { target, anchor, text } of linksIn(file)) {
       assert.ok(existsSync(target), `there's no ${target}`);
       if (anchor) assert.ok(anchorsIn(target).includes(slug(anchor)), `no ${target}#${anchor}`);
+      if (anchor && target.endsWith('.ipynb')) {
+        assert.ok(
+          jupyterLabAnchorsIn(target).includes(anchor),
+          `JupyterLab has no ${target}#${anchor}`,
+        );
+      }
       const number = /^(?:lesson |exercise )?(\d\d?)$/i.exec(text)?.[1];
       if (number) assert.equal(path.basename(target).split('-')[0], number, `"${text}": ${target}`);
     }
@@ -58,7 +65,7 @@ test('the glossary is alphabetical, and each term occurs in the lesson that it l
     .split('## Glossary')[1]
     .split('\n## ')[0]
     .match(/^- .*$/gm)!;
-  const terms = entries.map((entry) => entry.match(/\*\*.*?\*\*/g)!.map(slug));
+  const terms = entries.map((entry) => entry.match(/\*\*.*?\*\*/g)!.map((term) => slug(term)));
   assert.deepEqual(
     terms,
     terms
@@ -117,16 +124,24 @@ function linksIn(file: string, markdown = markdownOf(file)) {
   });
 }
 
-function anchorsIn(file: string): string[] {
-  return tokensOf(markdownOf(file)).flatMap((token) =>
-    token.type === 'heading' ? [slug(token.text)] : [],
-  );
+/** Returns the text of each heading, without its markup. */
+function headingsIn(file: string): string[] {
+  const plain = (token: Token): string => {
+    if ('tokens' in token && token.tokens) return token.tokens.map(plain).join('');
+    return 'text' in token && token.type !== 'html' ? token.text : '';
+  };
+  return tokensOf(markdownOf(file))
+    .filter(({ type }) => type === 'heading')
+    .map(plain);
 }
 
-/** As GitHub spells an anchor. JupyterLab's spelling, with capitals and punctuation, comes to the same. */
-function slug(text: string): string {
-  return text
-    .toLowerCase()
-    .replace(/[^\w -]/g, '')
-    .replaceAll(' ', '-');
+/** Returns the anchors that a file has on GitHub and on the pages. */
+function anchorsIn(file: string): string[] {
+  const slugger = new GithubSlugger();
+  return headingsIn(file).map((heading) => slugger.slug(heading));
+}
+
+/** JupyterLab only replaces a heading's spaces, so its anchors keep capitals and punctuation. */
+function jupyterLabAnchorsIn(file: string): string[] {
+  return headingsIn(file).map((heading) => heading.replaceAll(' ', '-'));
 }

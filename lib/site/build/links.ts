@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { unescape as decode } from 'node:querystring';
+import { slug } from 'github-slugger';
 
 const IMAGE_TYPES: Record<string, string | undefined> = {
   '.png': 'image/png',
@@ -20,7 +21,8 @@ export class Links {
   resolve(href: string, from: string): string | undefined {
     if (/^([a-z][\w+.-]*:|\/\/)/i.test(href)) return href;
     const [path, heading] = href.split('#');
-    const anchor = heading ? `#${slugOf(decode(heading))}` : '';
+    // Notebooks use JupyterLab's anchors, which keep capitals and punctuation. Pages use GitHub's.
+    const anchor = heading ? `#${slug(decode(heading))}` : '';
     if (!path) return anchor;
     const target = targetOf(path, from);
     const isContents = target === 'notebooks/README.md' && !anchor && from.endsWith('.ipynb');
@@ -39,15 +41,6 @@ export class Links {
 }
 
 export const pagePath = (file: string): string => `${file.replace(/\.(ipynb|md)$/, '')}.html`;
-
-/** GitHub's anchor for a heading. JupyterLab's anchor for that heading gives the same. */
-export function slugOf(heading: string): string {
-  return heading
-    .trim()
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-    .replace(/\s/g, '-');
-}
 
 /** An image of the course as a data URL. */
 export function inlineImage(src: string, from: string): string | undefined {

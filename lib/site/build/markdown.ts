@@ -1,9 +1,10 @@
+import GithubSlugger from 'github-slugger';
 import escape from 'lodash/escape';
 import { Marked } from 'marked';
 import { type DefaultTreeAdapterTypes as Tree, parseFragment, serialize } from 'parse5';
 import { typeset } from '../client/draw/typeset';
 import { highlightedHtml } from '../client/editor/highlight';
-import { inlineImage, type Links, slugOf } from './links';
+import { inlineImage, type Links } from './links';
 
 const marked = new Marked({
   renderer: {
@@ -16,7 +17,7 @@ const marked = new Marked({
 
 /** Renders the Markdown of one file. */
 export class Markdown {
-  private readonly anchors = new Set<string>();
+  private readonly slugger = new GithubSlugger();
 
   constructor(
     private readonly file: string,
@@ -48,10 +49,7 @@ export class Markdown {
   }
 
   private addAnchor(heading: Tree.Element): void {
-    const slug = slugOf(textOf(heading));
-    let id = slug;
-    for (let count = 1; this.anchors.has(id); count += 1) id = `${slug}-${count}`;
-    this.anchors.add(id);
+    const id = this.slugger.slug(textOf(heading).trim());
     heading.attrs.push({ name: 'id', value: id });
     if (heading.tagName === 'h1') return;
     const link = `<a class="anchor" href="#${id}" aria-label="Link to this section"></a>`;
