@@ -1,6 +1,7 @@
 // The part of `race` that needs nothing of Node.
 export { clientState } from './core/client-state';
-export { ConnectionLost, RaceError } from './core/errors';
+export { RaceError } from './core/errors';
+export { ConnectionLost, type RaceFaults } from './core/faults';
 export type {
   HeldLock as RaceHeldLock,
   Inspector as RaceInspector,
@@ -11,7 +12,6 @@ export { inMemory, type Remote, type RemoteMethod } from './core/in-memory';
 export type {
   NoInference,
   RaceClient,
-  RaceFaults,
   RaceHandles,
   RaceOptions,
   RaceProperty,

@@ -1,5 +1,5 @@
 import type { Environment } from './environment';
-import { isInjected } from './errors';
+import { isInjected } from './faults';
 import { describeEscapeOfClient } from './escapes';
 import { formatNumber, listOf } from './format';
 import { seededRandom, START_MS } from './globals';

@@ -1,8 +1,9 @@
-import { isInjected } from './errors';
+import { isInjected } from './faults';
 import { formatValue, shorten } from './format';
 import { Histories } from './histories';
 import type { Move, Mover } from './moves';
-import type { RaceFaults, Settings } from './options';
+import type { Settings } from './options';
+import type { RaceFaults } from './faults';
 import type { OpenResource, Reply } from './resource';
 import type { RaceResult, RaceStep } from './result';
 

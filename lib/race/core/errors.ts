@@ -15,30 +15,3 @@ export class RaceError extends Error {
     return this.#result;
   }
 }
-
-const INJECTED = 'The connection was lost (a fault injected by race).';
-
-/** What a client gets for a lost request and a lost reply alike: it can't tell them apart. */
-export class ConnectionLost extends Error {
-  override readonly name = 'ConnectionLost';
-  readonly code = 'ECONNRESET';
-
-  constructor() {
-    super(INJECTED);
-  }
-}
-
-/**
- * Whether an error is an injected fault, or has one in its chain of causes. Some libraries, such as
- * Prisma, drop the cause and only quote its message, so that counts too.
- */
-export function isInjected(error: unknown): boolean {
-  const seen = new Set<unknown>();
-  for (let each = error; each && !seen.has(each); each = (each as Error).cause) {
-    if (each instanceof ConnectionLost) return true;
-    const { message } = each as Partial<Error>;
-    if (typeof message === 'string' && message.includes(INJECTED)) return true;
-    seen.add(each);
-  }
-  return false;
-}

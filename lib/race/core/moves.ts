@@ -1,7 +1,6 @@
 // The rules of the search: which moves are possible in a position, and what each of them costs.
-import type { Client } from './client';
 import { RaceError } from './errors';
-import type { RaceFaults } from './options';
+import type { RaceFaults } from './faults';
 import type { Request } from './resource';
 
 export type Budget = Required<RaceFaults>;
@@ -25,7 +24,7 @@ export interface PendingCall {
   reply?: object;
 }
 
-export interface Position<Who extends Mover = Client> {
+export interface Position<Who extends Mover> {
   /** Of two moves with the same cost, the search tries the earlier client's first. */
   clients: Who[];
   nowMs: number;
@@ -37,7 +36,7 @@ export interface Position<Who extends Mover = Client> {
 }
 
 /** Something that can happen next. */
-export interface Move<Who extends Mover = Client> {
+export interface Move<Who extends Mover> {
   /** Its part of an ordering, such as `A`, `B2?` or `P`. */
   name: string;
   /** How many preemptions and faults it counts as: 0, 1 or 2. */
@@ -49,7 +48,7 @@ export interface Move<Who extends Mover = Client> {
 
 export type RequestFault = 'request lost' | 'reply lost' | 'reply late' | 'request delayed';
 
-export type Action<Who extends Mover = Client> =
+export type Action<Who extends Mover> =
   | { kind: 'request'; client: Who; call: Who['calls'][number]; fault?: RequestFault }
   | { kind: 'reply' | 'arrival'; client: Who; call: Who['calls'][number] }
   | { kind: 'resend'; client: Who; calls: Who['calls'] }
@@ -133,7 +132,7 @@ export function freeMove<Who extends Mover>(moves: Move<Who>[]): Move<Who> {
 }
 
 /** What the clients are about to do. It must be the same whenever a run gets here by the same moves. */
-export function describeOffer(moves: Move[]): string {
+export function describeOffer(moves: Move<Mover>[]): string {
   let offer = '';
   for (const { name, spends, action } of moves) {
     if (spends) continue;

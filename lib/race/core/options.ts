@@ -1,4 +1,5 @@
 import { RaceError } from './errors';
+import type { RaceFaults } from './faults';
 import { count, formatValue } from './format';
 import type { RaceResource } from './resource';
 import type { RaceOutcome, RaceProgress } from './result';
@@ -40,26 +41,6 @@ export interface RaceOptions<Shared extends RaceShared = RaceShared> {
   onProgress?(progress: RaceProgress): void;
   /** Ends the search, which then rejects with the signal's reason. */
   signal?: AbortSignal;
-}
-
-/** How often each fault may happen in one run, for all clients together. */
-export interface RaceFaults {
-  /** The length of each pause, in ms. Time passes, and no client runs. */
-  pauses?: readonly number[];
-  /** A request or its reply is lost, and the client gets a `ConnectionLost`. */
-  lost?: number;
-  /** A request takes effect, and its reply arrives in a later step. */
-  late?: number;
-  /** The client gets a `ConnectionLost`, but its request still takes effect at some later step. */
-  delayed?: number;
-  /** Each offset, in ms, is added to one client's `Date` for a whole run. It may be negative. */
-  skew?: readonly number[];
-  /** Requests take so long that the next timer fires first. 1 by default. */
-  slow?: number;
-  /** A client stops for good, and no `finally` runs. */
-  crashes?: number;
-  /** A client's PostgreSQL connections die. It goes on, and notices when it next uses one. */
-  disconnects?: number;
 }
 
 export type RaceShared = Record<string, RaceResource>;

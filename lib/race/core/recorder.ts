@@ -22,7 +22,7 @@ export class Recorder {
     if (mayBeShown) this.inspector = new RunInspector(this.steps);
   }
 
-  addMove({ name, action }: Move): void {
+  addMove({ name, action }: Move<Client>): void {
     this.#sending = undefined;
     this.#move = name;
     switch (action.kind) {

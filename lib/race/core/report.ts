@@ -1,6 +1,6 @@
 // Describes a result in words. Terminals and notebooks show the same sentences.
 import { count, formatNumber, formatValue, listOf, shorten } from './format';
-import type { RaceFaults } from './options';
+import type { RaceFaults } from './faults';
 import type { RaceFailure, RaceMerged, RaceResult, RaceRun } from './result';
 import { evidenceSentences, faultSentences, type ShownRun, type StoryLine, storyOf } from './story';
 

@@ -1,4 +1,4 @@
-import type { RaceFaults } from './options';
+import type { RaceFaults } from './faults';
 
 /** How far a search has come. */
 export interface RaceProgress {

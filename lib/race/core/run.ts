@@ -1,6 +1,7 @@
 import { type Call, Client } from './client';
 import type { Environment } from './environment';
-import { ConnectionLost, RaceError } from './errors';
+import { RaceError } from './errors';
+import { ConnectionLost } from './faults';
 import { replyFingerprintOf } from './fingerprint';
 import { formatValue } from './format';
 import { START_MS } from './globals';
@@ -31,15 +32,15 @@ export interface RunOptions {
 
 /** Follows a run's effects on the resources. */
 export interface RunObserver {
-  beforeMove(move: Move): void;
+  beforeMove(move: Move<Client>): void;
   /** Also called without a move, when the clients of a run without skew have started. */
-  afterMove(move?: Move): Promise<void>;
+  afterMove(move?: Move<Client>): Promise<void>;
   /** Describes everything that determines a reply which has no fingerprint. */
   causeOfReply(call: Call): string;
 }
 
 /** Plays the clients once from the start, one move at a time. */
-export class Run implements Position {
+export class Run implements Position<Client> {
   /** The names of the moves so far. */
   readonly path: string[] = [];
   /** The `sometimes` properties that are true at the end. */
@@ -55,7 +56,7 @@ export class Run implements Position {
   budget: Budget;
   hasStarted = false;
 
-  readonly #faults: Move[] = [];
+  readonly #faults: Move<Client>[] = [];
   #views: Record<string, unknown> = {};
 
   constructor(
@@ -89,7 +90,10 @@ export class Run implements Position {
    * @param choose picks one of the possible moves, or none to abandon the run
    * @param pastFailure continues after a failure, so that whole orderings are counted
    */
-  async play(choose: (moves: Move[]) => Move | undefined, pastFailure = false): Promise<void> {
+  async play(
+    choose: (moves: Move<Client>[]) => Move<Client> | undefined,
+    pastFailure = false,
+  ): Promise<void> {
     const { environment } = this;
     const { recorder, observer, isProbe } = this.options;
     const invariants = isProbe ? [] : Object.keys(environment.settings.invariants);
@@ -127,7 +131,7 @@ export class Run implements Position {
     for (const client of this.clients) await client.start();
   }
 
-  #moves(): Move[] {
+  #moves(): Move<Client>[] {
     const moves = movesAt<Client>(this);
     const wakeMs = moves.length === 0 ? wakeTimeMs(this) : undefined;
     if (wakeMs === undefined) return moves;
@@ -135,7 +139,7 @@ export class Run implements Position {
     return movesAt<Client>(this);
   }
 
-  async #make(move: Move): Promise<void> {
+  async #make(move: Move<Client>): Promise<void> {
     const { environment } = this;
     const { action, spends } = move;
     this.path.push(move.name);
@@ -165,7 +169,7 @@ export class Run implements Position {
     }
   }
 
-  #perform(action: Action): Promise<void> | void {
+  #perform(action: Action<Client>): Promise<void> | void {
     switch (action.kind) {
       case 'request': {
         const { client, call, fault } = action;

@@ -1,3 +1,4 @@
+import type { Client } from './client';
 import { adviceFor } from './advice';
 import type { Environment } from './environment';
 import { RaceError } from './errors';
@@ -162,7 +163,7 @@ export class Search {
       keepsHistories: this.#progress.orderings < COMPARED_RUNS,
     });
     let tip = branch;
-    const choose = (moves: Move[]): Move => {
+    const choose = (moves: Move<Client>[]): Move<Client> => {
       const offer = describeOffer(moves);
       const expected = known[run.path.length];
       if (!expected) {
@@ -183,10 +184,10 @@ export class Search {
     this.#count(run);
   }
 
-  #branchOut(parent: Branch, text: string, moves: Move[], taken: Move): Branch {
+  #branchOut(parent: Branch, text: string, moves: Move<Client>[], taken: Move<Client>): Branch {
     const offer = this.#offers.get(text) ?? text;
     this.#offers.set(offer, offer);
-    const child = ({ name, cost }: Move): Branch => {
+    const child = ({ name, cost }: Move<Client>): Branch => {
       return { parent, move: name, offer, cost: parent.cost + cost };
     };
     for (const move of moves) if (move !== taken) this.#frontier.add(child(move));

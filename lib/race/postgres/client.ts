@@ -1,7 +1,7 @@
 // A pg client without a socket, whose queries become requests to the scheduler.
 import type { EventEmitter } from 'node:events';
 import type { ClientConfig, CustomTypesConfig, QueryConfig } from 'pg';
-import { ConnectionLost } from '../core/errors';
+import { ConnectionLost } from '../core/faults';
 import { formatValue } from '../core/format';
 import type { Reply, Request } from '../core/resource';
 import type { Effects } from './effects';

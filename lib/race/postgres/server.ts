@@ -1,5 +1,6 @@
 import type { QueryConfig } from 'pg';
-import { ConnectionLost, RaceError } from '../core/errors';
+import { RaceError } from '../core/errors';
+import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';
 import { START_MS } from '../core/globals';
 import type { Inspector, ReadLog } from '../core/inspection';

@@ -1,5 +1,5 @@
 import type { Command, Redis, RedisOptions } from 'ioredis';
-import { ConnectionLost } from '../core/errors';
+import { ConnectionLost } from '../core/faults';
 import type { Reply, Request, Scheduler } from '../core/resource';
 import { parseBlockingPop } from './blocking';
 import { fingerprintOf, isRejection, isScript, type RawCommand } from './commands';

@@ -1,3 +1,4 @@
+import type { Client } from '../client';
 import type { Environment } from '../environment';
 import { pathTo } from '../frontier';
 import {
@@ -95,7 +96,7 @@ export class Graph {
     const tracker = new Tracker(environment, this.#clients);
     const { run } = tracker;
     let node: Node | undefined;
-    let last: Move | undefined;
+    let last: Move<Client> | undefined;
     let isAbandoned = false;
     this.runs += 1;
     await run.play((offered) => {
@@ -119,7 +120,7 @@ export class Graph {
   }
 
   /** Adds the state that a run has reached, or checks that it is the one that the graph expects. */
-  #arrive(tracker: Tracker, from?: Node, move?: Move): Node {
+  #arrive(tracker: Tracker, from?: Node, move?: Move<Client>): Node {
     const { gaps, histories } = this.environment.coverage;
     const difference = histories.differentBehaviour ?? histories.differentArguments;
     if (difference) throw new CannotMerge(difference);

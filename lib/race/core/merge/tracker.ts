@@ -49,7 +49,7 @@ export class Tracker implements RunObserver {
     };
   }
 
-  beforeMove({ name, action }: Move): void {
+  beforeMove({ name, action }: Move<Client>): void {
     const { client } = action;
     const waiting = this.#resourcesWithWaiters();
     this.#hadSessions = client?.hasSessions ?? false;
@@ -67,7 +67,7 @@ export class Tracker implements RunObserver {
     else this.#touched = [call.resource];
   }
 
-  async afterMove(move?: Move): Promise<void> {
+  async afterMove(move?: Move<Client>): Promise<void> {
     const { run, environment } = this;
     this.checkedAtMs = run.nowMs;
     const passing = run.declared.find((client) => client.hasPassedFunction);
