@@ -7,7 +7,7 @@ export type {
   Inspector as RaceInspector,
   Read as RaceRead,
   Snapshot as RaceSnapshot,
-} from './core/inspection';
+} from './core/resource';
 export { inMemory, type Remote, type RemoteMethod } from './core/in-memory';
 export type {
   NoInference,

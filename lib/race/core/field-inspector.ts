@@ -1,5 +1,5 @@
 import { formatValue } from './format';
-import type { Inspector, Read, Snapshot } from './inspection';
+import type { Inspector, Read, Snapshot } from './resource';
 
 /** The name under which the entries of a shared Map, Set or array are reported. */
 const CONTENTS = 'contents';

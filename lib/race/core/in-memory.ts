@@ -4,8 +4,15 @@ import { RaceError } from './errors';
 import { FieldInspector } from './field-inspector';
 import { fingerprint } from './fingerprint';
 import { formatValue } from './format';
-import type { Inspector } from './inspection';
-import type { Access, OpenResource, RaceClock, RaceResource, Request, Scheduler } from './resource';
+import type {
+  Access,
+  Inspector,
+  OpenResource,
+  RaceClock,
+  RaceResource,
+  Request,
+  Scheduler,
+} from './resource';
 
 /** An object as if it were across a network: only its methods, and each returns a promise. */
 export type Remote<Target> = {

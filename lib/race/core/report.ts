@@ -3,6 +3,7 @@ import { count, formatNumber, formatValue, listOf, shorten } from './format';
 import type { RaceFaults } from './faults';
 import type { RaceFailure, RaceMerged, RaceResult, RaceRun } from './result';
 import { evidenceSentences, faultSentences, type ShownRun, type StoryLine, storyOf } from './story';
+import type { Settings } from './options';
 
 export interface Report {
   verdicts: Verdict[];
@@ -223,4 +224,28 @@ function wholeRun(run: RaceRun): Report['shown'] {
 function startOfRun({ steps }: RaceRun): Report['shown'] {
   const title = `The start of a run that was cut off after ${count(steps.length, 'step')}`;
   return { title, run: { steps: steps.slice(0, STEPS_OF_CUT_RUN) } };
+}
+
+/** Returns sentences about the options that are worth trying after a search. */
+export function adviceFor(
+  { merge, isSlowByDefault }: Settings,
+  stoppedBy: RaceResult['stoppedBy'],
+  counterexample?: RaceRun,
+): string[] {
+  const advice: string[] = [];
+  const timer = counterexample?.steps.find(({ move }) => move.startsWith('T'));
+  if (timer && isSlowByDefault) {
+    advice.push(
+      `In this run, a request was so slow that ${timer.client}'s timer of ` +
+        `${formatNumber(timer.ms!)} ms fired first, which the search allows once by default. If that ` +
+        "timer is a library's own timeout, and you don't want to test it, set faults: { slow: 0 }.",
+    );
+  }
+  if (!merge && (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings')) {
+    advice.push(
+      'If the clients and properties keep no state outside the shared resources, merge: true can ' +
+        'cover the same orderings in far fewer runs.',
+    );
+  }
+  return advice;
 }

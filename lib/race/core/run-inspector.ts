@@ -1,5 +1,4 @@
-import type { HeldLock, Inspector, Read } from './inspection';
-import type { OpenResource } from './resource';
+import type { HeldLock, Inspector, OpenResource, Read } from './resource';
 import type { RaceEvidence, RaceLockChange, RaceOutcome, RaceStep } from './result';
 
 type Views = Record<string, unknown>;

@@ -1,5 +1,5 @@
 import type { Client } from './client';
-import { adviceFor } from './advice';
+import { adviceFor } from './report';
 import type { Environment } from './environment';
 import { RaceError } from './errors';
 import { type Branch, Frontier, pathTo } from './frontier';

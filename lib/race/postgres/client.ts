@@ -1,14 +1,14 @@
 // A pg client without a socket, whose queries become requests to the scheduler.
 import type { EventEmitter } from 'node:events';
-import type { ClientConfig, CustomTypesConfig, QueryConfig } from 'pg';
+import type { ClientConfig, CustomTypesConfig, QueryConfig, QueryResult } from 'pg';
 import { ConnectionLost } from '../core/faults';
-import { formatValue } from '../core/format';
+import { count, formatValue } from '../core/format';
 import type { Reply, Request } from '../core/resource';
 import type { Effects } from './effects';
 import { readsAndWrites } from './query-checker';
-import { describeResult, fingerprintOfReply } from './replies';
 import type { Driver, Result } from './session';
 import { analyse } from './statements';
+import { fingerprint } from '../core/fingerprint';
 
 type Answer = (reply: Reply<Result>) => void;
 type Callback = (error?: unknown, result?: unknown) => void;
@@ -282,5 +282,32 @@ function callbackOrPromise(
   if (callback) return void start(callback);
   return new Promise((resolve, reject) =>
     start((error, result) => (error ? reject(error) : resolve(result))),
+  );
+}
+
+function describeResult(result: unknown): string {
+  const last = [result].flat().at(-1) as QueryResult | undefined;
+  if (!last) return 'done';
+  const { command, fields, rows, rowCount } = last;
+  if (rows.length > 0 && fields.length > 0) return rows.map((row) => formatValue(row)).join(', ');
+  // This is also the reply to a COMMIT after an error.
+  if (command === 'ROLLBACK') return 'rolled back';
+  return rowCount === null ? 'done' : count(rowCount, 'row');
+}
+
+/** Leaves out pg's parsers and the ids of tables and types, which a reset may create anew. */
+function fingerprintOfReply(reply: Reply): string | undefined {
+  if ('error' in reply) {
+    const error = Object(reply.error);
+    return fingerprint({ ...error, message: error.message });
+  }
+  const results = [reply.value].flat() as QueryResult[];
+  return fingerprint(
+    results.map(({ command, rowCount, fields, rows }) => [
+      command,
+      rowCount,
+      fields.map(({ name }) => name),
+      rows,
+    ]),
   );
 }

@@ -1,8 +1,7 @@
 import type { Pool } from 'pg';
 import { RaceError } from '../core/errors';
 import { formatValue } from '../core/format';
-import { ReadLog } from '../core/inspection';
-import type { RaceResource } from '../core/resource';
+import { type RaceResource, ReadLog } from '../core/resource';
 import { loadDriver, parseAddress } from '../node/driver';
 import { poolFactory } from './pool';
 import { type PostgresOptions, PostgresServer } from './server';

@@ -1,4 +1,4 @@
-import type { HeldLock, Inspector, Read, ReadLog, Snapshot } from '../core/inspection';
+import type { HeldLock, Inspector, Read, ReadLog, Snapshot } from '../core/resource';
 import type { Session } from './session';
 import { FIND_ADVISORY_LOCKS, FIND_READABLE_TABLES, rowVersions } from './sql';
 

@@ -2,9 +2,15 @@ import type { Command, Redis, RedisOptions } from 'ioredis';
 import { ConnectionLost } from '../core/faults';
 import type { Reply, Request, Scheduler } from '../core/resource';
 import { parseBlockingPop } from './blocking';
-import { fingerprintOf, isRejection, isScript, type RawCommand } from './commands';
+import {
+  describeCommand,
+  describeReply,
+  fingerprintOf,
+  isRejection,
+  isScript,
+  type RawCommand,
+} from './commands';
 import type { Driver } from './connections';
-import { describeCommand, describeReply } from './describe';
 import {
   describeIgnoredOptions,
   findUnsupportedOption,

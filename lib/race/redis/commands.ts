@@ -1,5 +1,7 @@
 // The commands that clients send, and small facts about them.
 import { createHash } from 'node:crypto';
+import { isUtf8 } from 'node:buffer';
+import { formatValue, shorten } from '../core/format';
 
 export type Argument = string | number | Buffer;
 
@@ -33,4 +35,114 @@ export function fingerprintOf({ name, args }: RawCommand): string {
 
 export function sha1(text: string): string {
   return createHash('sha1').update(text).digest('hex');
+}
+
+// Asks the server about its commands, so that new commands and those of modules need no list here.
+
+/** One entry of the reply to COMMAND INFO. */
+type Entry = [
+  name: string,
+  arity: number,
+  flags: string[],
+  firstKey: number,
+  lastKey: number,
+  keyStep: number,
+  categories: unknown,
+  tips: unknown,
+  keySpecifications: unknown,
+  subcommands: Entry[],
+];
+
+export interface CommandFacts {
+  flags: string[];
+  /** The arguments that are keys, unless their positions depend on the other arguments. */
+  keys?: Argument[];
+}
+
+export class Catalogue {
+  readonly #entries = new Map<string, Entry | null>();
+
+  constructor(private readonly ask: (command: RawCommand) => Promise<unknown>) {}
+
+  knows({ name }: RawCommand): boolean {
+    return this.#entries.has(name);
+  }
+
+  async learn({ name }: RawCommand): Promise<void> {
+    const reply = await this.ask({ name: 'COMMAND', args: ['INFO', name] });
+    this.#entries.set(name, (decodeReply(reply) as (Entry | null)[])[0]);
+  }
+
+  /** Returns undefined if Redis will reject the command for its name or its number of arguments. */
+  factsOf({ name, args }: RawCommand): CommandFacts | undefined {
+    let entry = this.#entries.get(name);
+    const subcommands = entry?.[9] ?? [];
+    if (subcommands.length > 0) {
+      const fullName = `${name}|${args[0]}`.toLowerCase();
+      entry = subcommands.find(([each]) => each === fullName);
+    }
+    if (!entry) return undefined;
+
+    // Redis counts the name as an argument, and a negative arity is a minimum.
+    const [, arity, flags, firstKey, lastKey, keyStep] = entry;
+    const length = args.length + 1;
+    if (arity < 0 ? length < -arity : length !== arity) return undefined;
+    if (firstKey === 0 || flags.includes('movablekeys')) return { flags };
+    const range = args.slice(firstKey - 1, lastKey < 0 ? length + lastKey : lastKey);
+    return { flags, keys: range.filter((_, index) => index % keyStep === 0) };
+  }
+}
+
+// Turns Redis commands and replies into the text of a trace.
+
+/** A comment on the first line of a script, or on the line after its `#!lua` header. */
+const TITLE = /^(?:#!.*)?\s*--(?!\[=*\[)[- \t]*(\w.*)/;
+const MAX_TITLE_LENGTH = 40;
+
+/**
+ * The readable names of scripts. They are kept for the whole search, so that an EVALSHA can be
+ * named even if its run hasn't sent the script's source yet.
+ */
+export class ScriptNames {
+  readonly #bySha = new Map<string, string>();
+
+  /** @param definedAs the name that the client gave the script with `defineCommand` */
+  learn({ name, args }: RawCommand, definedAs?: string): void {
+    const isLoad = name === 'SCRIPT' && /^LOAD$/i.test(String(args[0]));
+    if (!isLoad && name !== 'EVAL' && name !== 'EVAL_RO') return;
+    const lua = String(args[isLoad ? 1 : 0]);
+    const title = definedAs ?? TITLE.exec(lua)?.[1].trim();
+    if (!title) return;
+    const sha = sha1(lua);
+    if (definedAs || !this.#bySha.has(sha)) this.#bySha.set(sha, shorten(title, MAX_TITLE_LENGTH));
+  }
+
+  /** A script without a name is shown by the start of its hash, which EVAL and EVALSHA share. */
+  nameOf(sha: string): string {
+    return this.#bySha.get(sha.toLowerCase()) ?? sha.slice(0, 4);
+  }
+}
+
+export function describeCommand(command: RawCommand, names: ScriptNames): string {
+  const { name, args } = command;
+  const words = args.map(decodeArgument);
+  if (isScript(command)) {
+    const sha = name.startsWith('EVALSHA') ? words[0] : sha1(String(args[0]));
+    words[0] = `‹script ${names.nameOf(sha ?? '')}›`;
+  }
+  return [name, ...words].join(' ');
+}
+
+export function describeReply(value: unknown): string {
+  return formatValue(decodeReply(value));
+}
+
+function decodeArgument(arg: RawCommand['args'][number]): string {
+  return Buffer.isBuffer(arg) && !isUtf8(arg) ? `‹${arg.length} bytes›` : String(arg);
+}
+
+/** Turns the buffers in a reply into strings. */
+function decodeReply(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(decodeReply);
+  return Buffer.isBuffer(value) ? value.toString() : value;
 }

@@ -1,7 +1,6 @@
 import type { Redis, RedisOptions } from 'ioredis';
 import { RaceError } from '../core/errors';
-import { ReadLog } from '../core/inspection';
-import type { RaceResource, Request } from '../core/resource';
+import { type RaceResource, ReadLog, type Request } from '../core/resource';
 import { loadDriver, parseAddress } from '../node/driver';
 import { createClient } from './client';
 import type { Driver } from './connections';

@@ -1,6 +1,5 @@
 import { START_MS } from '../core/globals';
-import type { HeldLock, Inspector, Read, ReadLog, Snapshot } from '../core/inspection';
-import type { Reply } from '../core/resource';
+import type { HeldLock, Inspector, Read, ReadLog, Reply, Snapshot } from '../core/resource';
 import type { RawCommand } from './commands';
 import type { KeyState } from './keys';
 import type { RedisServer } from './server';

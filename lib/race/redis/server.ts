@@ -4,9 +4,8 @@ import { formatValue } from '../core/format';
 import { START_MS } from '../core/globals';
 import type { Reply, Scheduler } from '../core/resource';
 import { type BlockingPop, Waiters } from './blocking';
-import { fingerprintOf, type RawCommand } from './commands';
+import { fingerprintOf, type RawCommand, ScriptNames } from './commands';
 import { Connections, type Driver } from './connections';
-import { ScriptNames } from './describe';
 import { DESCRIBE_KEYS, HASH_KEYS, type KeyState, removeExpired, unparkKeys } from './keys';
 import { type Translation, Translator } from './translator';
 

@@ -1,8 +1,7 @@
 // Decides what the server is sent for each command of a client, and reads the client's reply from
 // the server's. Along the way it notes which keys and scripts belong to the current run.
 import type { Reply, Scheduler } from '../core/resource';
-import { Catalogue } from './catalogue';
-import { type Argument, isScript, type RawCommand, sha1 } from './commands';
+import { type Argument, Catalogue, isScript, type RawCommand, sha1 } from './commands';
 import { findExisting, parkKeys } from './keys';
 import { whyUnsupported } from './unsupported';
 import { DEPENDS_ON_TIME, type Envelope, wrapCommand, wrapScript } from './wrapper';

@@ -1,13 +1,15 @@
 import capitalize from 'lodash/capitalize';
 import escape from 'lodash/escape';
 import { typeset } from '../client/draw/typeset';
-import { answerCell, codeCell, gradeSection } from './cell-html';
 import { beadsOf } from './contents';
 import { GET_COURSE, type Page, UNSAVED_WARNING } from './frame';
 import type { Links } from './links';
-import { Markdown } from './markdown';
+import { balanced, Markdown } from './markdown';
 import type { Cell, Notebook } from './notebook';
-import { movedAnchors } from './released-anchors';
+import { questions } from '../../grade/questions';
+import { drawOutputs } from '../client/draw/output';
+import { highlightedHtml } from '../client/editor/highlight';
+import releasedAnchors from './released-anchors.json';
 
 interface Surroundings {
   /** The lessons and exercises, in order. */
@@ -106,4 +108,105 @@ function link(direction: string, notebook?: Notebook): string {
   const { name, kind, entry, title } = notebook;
   return `<a href="../${name}.html"><span>${direction} ${entry.optional ? 'optional ' : ''}${kind} ${entry.number} ${beadsOf(notebook)}</span>
 <b>${typeset(escape(title))}</b></a>`;
+}
+
+// The cells that `client/page/` brings to life.
+
+const RESET = '<button class="reset" hidden></button>';
+const VERSIONS = '<div class="versions"></div>';
+const OVERRIDDEN = `<p class="notice" data-part="overridden" hidden>A cell further down declares or changes a variable that this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check.</p>`;
+
+/** @param postgresSize such as `5.2 MB` */
+async function codeCell(cell: Cell, postgresSize: string): Promise<string> {
+  if (cell.needs === 'server') return recordedCell(cell);
+  const { source, question, needs } = cell;
+  const saved = cell.hidesOutput || question ? '' : await savedOutput(cell);
+  const kind = kindOf(cell, saved);
+  const hint = saved || question ? '' : '<span class="keys">or press Shift + Enter</span>';
+  const note =
+    needs === 'postgres' ? `The first run downloads PostgreSQL (${postgresSize}).` : hint;
+  const controls = `<pre class="error" data-part="error" role="alert"></pre>
+<div class="controls"><button data-part="run">${question ? 'Check' : 'Run'}</button><span class="note" data-part="note">${note}</span>${RESET}</div>${VERSIONS}`;
+  const code = highlightedHtml(source);
+  const forPrint = cell.hidesOutput ? `<template>${await savedOutput(cell)}</template>` : '';
+  const below = (question ? OVERRIDDEN : '') + result(saved) + forPrint + controls;
+  if (kind !== 'figure') return section(cell, kind, sheet(code, below));
+  const folded = `<details><summary data-pagefind-ignore>Code</summary>${sheet(code, controls)}</details>`;
+  return section(cell, kind, result(saved) + folded);
+}
+
+function answerCell({ id, source }: Cell): string {
+  return `<section class="answer" id="${escape(id)}">${sheet(escape(source), RESET + VERSIONS)}</section>`;
+}
+
+function gradeSection({ entry, kind, cells }: Notebook, postgresSize: string): string {
+  const needsPostgres = cells.some(({ needs }) => needs === 'postgres');
+  const atOnce = kind === 'solution' && !needsPostgres ? ' data-checks-at-once' : '';
+  const note = needsPostgres ? `These checks download PostgreSQL (${postgresSize}).` : '';
+  return `<section class="grade" data-exercise="${entry.number}"${atOnce} data-pagefind-ignore><div class="points" role="status"></div>
+<div class="controls" hidden><button>Check the remaining answers</button><span class="note">${note}</span></div></section>`;
+}
+
+export const savedOutput = async ({ outputs }: Cell): Promise<string> =>
+  balanced(await drawOutputs(outputs));
+
+async function recordedCell(cell: Cell): Promise<string> {
+  const saved = result(await savedOutput(cell));
+  const shown = cell.hidesOutput
+    ? `<details><summary>Show the result</summary>${saved}</details>`
+    : saved;
+  const label = '<p class="note">Recorded: this cell can only be run in JupyterLab.</p>';
+  return section(cell, 'recorded', sheet(highlightedHtml(cell.source, false), shown + label));
+}
+
+function kindOf({ question, source, hasResult, outputs }: Cell, saved: string): string {
+  if (question) return 'check';
+  // A picture that nobody is asked to change is a figure of the text, and so is the game.
+  if (/<table class="run"|<iframe|^(<p>)?<img/.test(saved) && !source.includes('//'))
+    return 'figure';
+  return hasResult || outputs.length > 0 ? 'shows' : 'declares';
+}
+
+function section({ id, needs, question, declares }: Cell, kind: string, content: string): string {
+  const answers = questions.filter(({ answer }) => declares.includes(answer));
+  const data = Object.entries({
+    needs,
+    question,
+    answers: answers.map((each) => each.id).join(' '),
+  })
+    .filter(([, value]) => value)
+    .map(([name, value]) => `data-${name}="${value}"`);
+  return `<section class="cell ${kind}" id="${escape(id)}" ${data.join(' ')}>${content}</section>`;
+}
+
+const result = (html: string) =>
+  `<div class="result" data-part="result" aria-live="polite" data-pagefind-ignore>${html}</div>`;
+
+/** HTML drops a line break right after `<pre>`: this one, and not the text's own. */
+const sheet = (code: string, below: string) =>
+  `<div class="sheet"><div class="code" data-pagefind-weight="0.2"><pre>\n${code}</pre></div><div class="below" data-pagefind-ignore>${below}</div></div>`;
+
+// Keeps the addresses of released pages working after their headings change or their cells are removed.
+
+/** For each notebook, the anchors of commits 11eaa0b and ff20d2e in page order, and the id of each anchor's cell. */
+const RELEASED: Record<string, Record<string, string> | undefined> = releasedAnchors;
+
+/**
+ * Finds the cell to which each released anchor leads now. If its own cell has been removed, an anchor
+ * leads to the next released cell that still exists, or else to the last cell.
+ *
+ * @param cellIds the ids of the notebook's present cells
+ * @param html the present page, whose own anchors are left out of the result
+ */
+function movedAnchors(
+  notebook: string,
+  cellIds: string[],
+  html: string,
+): { anchor: string; cellIndex: number }[] {
+  const released = Object.entries(RELEASED[notebook] ?? {});
+  return released.flatMap(([anchor], position) => {
+    if (html.includes(` id="${anchor}"`)) return [];
+    const survivor = released.slice(position).find(([, id]) => cellIds.includes(id));
+    return { anchor, cellIndex: survivor ? cellIds.indexOf(survivor[1]) : cellIds.length - 1 };
+  });
 }

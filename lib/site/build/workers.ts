@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'esbuild';
-import type { PGliteFiles } from '../client/postgres/pglite';
+import type { PGliteFiles } from '../client/postgres/postgres';
 import { bundle, CLIENT, LIB } from './bundle';
 import { SERVER_ONLY_NAMES } from './needs';
 import type { OutputDirectory } from './output-directory';

@@ -5,14 +5,16 @@ import type { Course, Exercise } from '../client/course';
 import { hash } from '../client/work/hash';
 import { bundle, LIB } from './bundle';
 import { contentsPage } from './contents';
-import { documentPage } from './document-page';
 import { frame, type Page } from './frame';
-import { Links } from './links';
+import { Links, pagePath } from './links';
 import { type Notebook, readCourse } from './notebook';
 import { notebookPage } from './notebook-page';
 import type { OutputDirectory } from './output-directory';
-import { writeSearchIndex } from './search-index';
 import { importerFiles, writePGlite, writeWorkers } from './workers';
+import escape from 'lodash/escape';
+import { decodeText } from '../../grade/runner/read-notebook';
+import { highlightedHtml } from '../client/editor/highlight';
+import { Markdown } from './markdown';
 
 /** Writes all but the game, from the course in the working directory. */
 export async function writePages(out: OutputDirectory): Promise<void> {
@@ -78,3 +80,35 @@ function exerciseOf({ name, entry: { number, timeLimitSeconds }, cells }: Notebo
       .map(({ id, title, points }) => ({ id, title, points })),
   };
 }
+
+/** A README or a source file that a page links to. */
+function documentPage(file: string, links: Links): Page {
+  const text = decodeText(readFileSync(file));
+  const code = file.endsWith('.ts') ? highlightedHtml(text, false) : escape(text);
+  const html = file.endsWith('.md')
+    ? new Markdown(file, links).render(text)
+    : `<h1>${escape(file.split('/').at(-1))}</h1><pre>\n${code}</pre>`;
+  return { path: pagePath(file), title: file, label: escape(file), body: `<main>${html}</main>` };
+}
+
+export async function writeSearchIndex(out: OutputDirectory, pages: Page[]): Promise<void> {
+  const pagefind = await importPagefind();
+  try {
+    const { index, errors } = await pagefind.createIndex();
+    if (!index) throw new Error(errors.join('\n'));
+    for (const page of pages) {
+      // Pagefind would index the address of the first image, and a data URL is full of random words.
+      const content = frame(page).replace(/<img\b[^>]*>/g, '');
+      await index.addHTMLFile({ sourcePath: page.path, content });
+    }
+    const { files } = await index.getFiles();
+    for (const { path, content } of files) out.write(`pagefind/${path}`, content);
+  } finally {
+    await pagefind.close();
+  }
+}
+
+/** It can only be imported, and our compiler turns an `import()` that it sees into `require()`. */
+const importPagefind = new Function("return import('pagefind')") as () => Promise<
+  typeof import('pagefind', { with: { 'resolution-mode': 'import' } })
+>;

@@ -5,7 +5,7 @@ import { describe, test } from 'node:test';
 import { type AxeResults, source as axe } from 'axe-core';
 import type { Page } from 'playwright-core';
 import { needsBrowser } from '../../test/needs';
-import { savedOutput } from '../build/cell-html';
+import { savedOutput } from '../build/notebook-page';
 import { readCourse } from '../build/notebook';
 import { TypeService } from '../client/types/service';
 import { button, cellOf, pagesIn, run, Site, type } from './site';

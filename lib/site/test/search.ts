@@ -3,7 +3,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { OutputDirectory } from '../build/output-directory';
-import { writeSearchIndex } from '../build/search-index';
+import { writeSearchIndex } from '../build/write-pages';
 import type { Site } from './site';
 
 /** The pages of a small course, by title. */

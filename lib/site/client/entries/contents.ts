@@ -4,7 +4,7 @@ import { element, find, findAll, loadCourse } from '../site';
 import { store } from '../work/browser-store';
 import { offerDownloads } from '../work/download';
 import { gradeOf } from '../work/marks';
-import { migrateDrafts } from '../work/migrate';
+import { migrateDrafts } from '../work/drafts';
 import { bookmark, hasRead } from '../work/reading';
 import type { Exercise } from '../course';
 

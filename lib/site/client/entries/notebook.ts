@@ -1,14 +1,12 @@
 // The script of a lesson, an exercise or a solution.
-import { Cell } from '../page/cell';
+import { Cell, revealWhilePrinting } from '../page/cell';
 import { showGrade } from '../page/grade';
-import { revealWhilePrinting } from '../page/print';
 import { connectField, showOrphans } from '../page/saved-field';
 import { Session } from '../page/session';
 import { find, findAll } from '../site';
 import { store } from '../work/browser-store';
 import { offerDownloads } from '../work/download';
-import { Draft, draftKey } from '../work/drafts';
-import { migrateDrafts } from '../work/migrate';
+import { Draft, draftKey, migrateDrafts } from '../work/drafts';
 import { trackReading } from '../work/reading';
 
 const { notebook = '', kind } = find('main').dataset;

@@ -1,6 +1,7 @@
 // What the reader has typed. Each cell has a key of its own, so tabs don't overwrite each other.
 import { hash } from './hash';
 import type { Store } from './store';
+import releasedCells from './released-cells.json';
 
 export interface SavedDraft {
   /** Missing while the cell has the course's text. */
@@ -79,5 +80,33 @@ export class Draft {
     const base = this.isEdited ? this.saved.base : hash(this.original);
     if (text !== this.original) this.store.set(this.key, { text, base, earlier });
     else this.store.set(this.key, earlier.length > 0 ? { earlier } : undefined);
+  }
+}
+
+// The pages of commit 11eaa0b kept one record for each address, from cell id to text. They hid a
+// cell's imports, so its text lacks them.
+
+/** By notebook and cell id: the hash of the cell's text in that commit, and the hidden imports. */
+const RELEASED: Record<string, Record<string, string[]> | undefined> = releasedCells;
+
+export function migrateDrafts(store: Store): void {
+  const addresses = store
+    .keysAfter('')
+    .filter((key) => /^(notebooks|exercises|solutions)\//.test(key));
+  for (const address of addresses) {
+    const notebook = address.replace(/\.html$/, ''); // some hosts leave it out
+    for (const [id, typed] of Object.entries(store.get(address) ?? {})) {
+      const [base, imports = ''] = RELEASED[notebook]?.[id] ?? [];
+      add(store, draftKey(notebook, id), imports + typed, base);
+    }
+    if (!store.hasUnsaved(DRAFTS)) store.set(address, undefined);
+  }
+}
+
+function add(store: Store, key: string, text: string, base?: string): void {
+  const newer = store.get<SavedDraft>(key);
+  if (!newer) store.set(key, { text, base });
+  else if (newer.text !== text && !newer.earlier?.includes(text)) {
+    store.set(key, { ...newer, earlier: [text, ...(newer.earlier ?? [])] });
   }
 }

@@ -3,9 +3,8 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { readCourse } from '../../build/notebook';
 import { git, releasedFiles } from '../../test/addresses';
-import { Draft, draftKey, DRAFTS, savedDrafts } from './drafts';
+import { Draft, draftKey, DRAFTS, migrateDrafts, savedDrafts } from './drafts';
 import { fingerprintOf } from './fingerprint';
-import { migrateDrafts } from './migrate';
 import { withDrafts } from './notebook-file';
 import { Store } from './store';
 

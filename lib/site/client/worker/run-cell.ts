@@ -1,7 +1,6 @@
 import { compileCell, importsOf, parseCell } from './compile';
 import type { RunRequest } from './messages';
 import { hasModule, importModule } from './modules';
-import { withoutNamespaces } from './namespaces';
 import { display } from './output';
 
 type Declarations = Record<string, [get: () => unknown, set?: (value: unknown) => void]>;
@@ -51,4 +50,20 @@ function availableImports(source: string): string {
     .filter((each) => hasModule(String(each.source.value)))
     .map(({ start, end }) => code.slice(start, end))
     .join('\n');
+}
+
+/**
+ * Sucrase drops a namespace without a word, so TypeScript itself compiles the rare cell that has
+ * one. That moves its lines. Any other cell is returned as it is.
+ */
+async function withoutNamespaces(source: string): Promise<string> {
+  if (!/\bnamespace\s+[^\s{]+\s*\{/.test(source)) return source;
+  const { default: ts } = await import('typescript-6');
+  const compilerOptions = {
+    target: ts.ScriptTarget.ESNext,
+    module: ts.ModuleKind.Preserve,
+    verbatimModuleSyntax: true,
+  };
+  // A namespace becomes a call, which returns nothing, so the cell's result stays the same.
+  return ts.transpileModule(source, { compilerOptions }).outputText;
 }
