@@ -6,7 +6,11 @@ import type { OutputDirectory } from './output-directory';
 export const LIB = join(LIBRARY_ROOT, 'lib');
 export const CLIENT = join(LIB, 'site/client');
 
-/** @param entries relative to `client/` */
+/**
+ * Bundles scripts and style sheets with esbuild, and writes the result to the directory.
+ *
+ * @param entries the paths of the entry points, relative to `client/`
+ */
 export async function bundle(
   out: OutputDirectory,
   entries: string[],

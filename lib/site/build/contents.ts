@@ -5,6 +5,7 @@ import { typeset } from '../client/draw/typeset';
 import { GET_COURSE, type Page, UNSAVED_WARNING } from './frame';
 import type { Notebook } from './notebook';
 
+/** Returns the start page, which lists the core course and then the optional lessons. */
 export function contentsPage(course: Notebook[]): Page {
   const [optional, core] = partition(course, ({ entry }) => entry.optional);
   const body = `<main class="contents">
@@ -26,6 +27,7 @@ ${optional.map(row).join('\n')}
   return { path: 'index.html', title: 'Lease Lab', script: 'contents', body };
 }
 
+/** Returns the row of symbols that summarises a notebook's run, or '' if it has none. */
 export const beadsOf = ({ entry }: Notebook): string => (entry.beads ? beads(entry.beads) : '');
 
 const OPTIONAL_HEADING = `<h2>Optional lessons</h2>

@@ -1,26 +1,26 @@
 import escape from 'lodash/escape';
 
 export interface Page {
-  /** From the site's root. */
+  /** The page's path from the root of the site. */
   path: string;
   title: string;
-  /** What the header calls it. Without one, there's no header. */
+  /** The page's name in the header. A page without a label has no header. */
   label?: string;
-  /** A file of `client/entries/`. */
+  /** The name of the page's script in `client/entries/`, without the extension. */
   script?: string;
   body: string;
 }
 
-/** GitHub tells its workflows where the course is. */
+/** In a GitHub workflow, this variable names the repository from which the pages are built. */
 const { GITHUB_REPOSITORY: repository } = process.env;
 export const GET_COURSE = `${repository ? `<a href="https://github.com/${repository}">get the course</a>` : 'get the course'} and run <code>npm start</code>`;
 
 export const UNSAVED_WARNING = `<p class="unsaved notice" role="alert" data-pagefind-ignore hidden>This browser’s storage is full or blocked, so your edits will be lost when you close this page. <button data-download>Download your work</button></p>`;
 
-/** Nothing comes from another host, and a script in a notebook's text or output doesn't run. */
+/** This policy blocks other hosts, and any script in a notebook's text or output. */
 const POLICY = "default-src 'self' data: 'unsafe-inline'; script-src 'self' 'unsafe-eval'";
 
-/** What all pages share. */
+/** Returns a page as a complete HTML document, with the head and header that all pages share. */
 export function frame({ path, title, label, script, body }: Page): string {
   const root = '../'.repeat(path.split('/').length - 1) || './';
   const header = `<header><a href="${root}index.html">Lease Lab</a><span>${label}</span><a href="${root}index.html#search">Search</a></header>`;

@@ -9,7 +9,7 @@ const BODY = `<main>
 <p>Lesson 03 explains <a href="notebooks/03-the-paused-holder.html">why a client cannot prevent the lost update by itself</a>, and lesson 04 shows <a href="notebooks/04-fencing-tokens.html">how fencing tokens protect the data</a>.</p>
 </main>`;
 
-/** The game and the style sheet. They depend on no notebook. */
+/** Writes the game and the style sheet, which don't depend on any notebook. */
 export async function writeGame(out: OutputDirectory): Promise<void> {
   const path = 'play.html';
   out.write(

@@ -17,7 +17,12 @@ export class Links {
   /** @param notebooks the files of the notebooks that have pages */
   constructor(private readonly notebooks: string[]) {}
 
-  /** @returns nothing if there's nothing to link to, as with a solution that's withheld */
+  /**
+   * Returns the address on the pages for a link in the file `from`. It returns undefined if the
+   * target isn't published, as with a withheld solution.
+   *
+   * @returns nothing if there's nothing to link to, as with a solution that's withheld
+   */
   resolve(href: string, from: string): string | undefined {
     if (/^([a-z][\w+.-]*:|\/\/)/i.test(href)) return href;
     const [path, heading] = href.split('#');
@@ -33,16 +38,17 @@ export class Links {
   private pageOf(target: string): string | undefined {
     if (this.notebooks.includes(target)) return pagePath(target);
     const file = [target, posix.join(target, 'README.md')].find(isFile);
-    // Hidden files, and those outside the course, aren't for publishing.
+    // Hidden files and files outside the course must not be published.
     if (!file || /(^|\/)\.|\.(ipynb|png|jpg)$/.test(file)) return undefined;
     this.documents.add(file);
     return pagePath(file);
   }
 }
 
+/** Returns the path of the page that shows a file of the course. */
 export const pagePath = (file: string): string => `${file.replace(/\.(ipynb|md)$/, '')}.html`;
 
-/** An image of the course as a data URL. */
+/** Returns an image of the course as a data URL, or undefined if there is no such image. */
 export function inlineImage(src: string, from: string): string | undefined {
   if (src.startsWith('data:')) return src;
   const file = targetOf(src, from);

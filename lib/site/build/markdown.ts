@@ -24,7 +24,10 @@ export class Markdown {
     private readonly links: Links,
   ) {}
 
-  /** The HTML is parsed and written again, so a tag that's left open ends with its cell. */
+  /**
+   * Returns the HTML for some Markdown. It is parsed and serialised again, so that a tag which is
+   * left open ends with its cell.
+   */
   render(source: string): string {
     const fragment = parseFragment(marked.parse(source, { async: false }));
     for (const element of elementsOf(fragment)) {
@@ -32,7 +35,8 @@ export class Markdown {
       if (/^h[1-6]$/.test(element.tagName)) this.addAnchor(element);
       if (element.tagName === 'table') markProseTable(element);
     }
-    // Where clients are introduced, their letters get their colours.
+    // In a phrase such as "A adds 50", which introduces a client, the letter gets the client's
+    // colour.
     return typeset(serialize(fragment)).replace(
       /\b([A-C])(?= adds \d)(?![^<]*>)/g,
       '<b class="$1">$1</b>',

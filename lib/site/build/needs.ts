@@ -1,4 +1,4 @@
-// Which cells run on a page. It follows from the names that a cell uses and doesn't declare.
+// Decides which cells can run on a page, from the names that each cell uses but doesn't declare.
 import type { Program } from 'acorn';
 import { analyze } from 'eslint-scope';
 import * as browser from '../../browser';
@@ -18,9 +18,9 @@ import { hasModule } from '../client/worker/modules';
 export interface CellFacts {
   needs: Needs;
   declares: string[];
-  /** It ends in an expression. */
+  /** Whether the cell ends in an expression, whose value is displayed. */
   hasResult: boolean;
-  /** The id of the question that it checks. */
+  /** The id of the question that the cell checks. */
   question?: string;
 }
 
@@ -28,7 +28,11 @@ export const SERVER_ONLY_NAMES = Object.keys(everything).filter((name) => !(name
 
 const NODE_GLOBALS = ['process', 'Buffer', 'require', '__dirname', 'setImmediate'];
 
-/** @param sources the code cells of a notebook, in order */
+/**
+ * Returns what each cell declares, and what it needs in order to run.
+ *
+ * @param sources the code cells of a notebook, in order
+ */
 export function analyseCells(sources: string[]): CellFacts[] {
   const needsOfName = new Map<string, Needs>(NODE_GLOBALS.map((name) => [name, 'server']));
   return sources.map((source) => {
@@ -47,7 +51,7 @@ export function analyseCells(sources: string[]): CellFacts[] {
     const body = program.body.filter(({ type }) => type !== 'ImportDeclaration');
     const used = freeNames({ ...program, body }).map((name) => needsOfName.get(name));
     let needs = greatest([...imports, ...used, needsOfCheck(question)]);
-    // PGlite has only one connection.
+    // PGlite has only one connection, so a cell that opens another needs a real server.
     if (needs === 'postgres' && /\.connect\(/.test(source)) needs = 'server';
 
     const declares = body.flatMap(namesOf).map(({ name }) => name);

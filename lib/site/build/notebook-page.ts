@@ -18,7 +18,7 @@ interface Surroundings {
   postgresSize: string;
 }
 
-/** A notebook as a page that can be read at once, before its script has loaded. */
+/** Returns a notebook's page, which can be read before its script has loaded. */
 export async function notebookPage(notebook: Notebook, around: Surroundings): Promise<Page> {
   const { name, kind, title, entry } = notebook;
   const body = `<main data-notebook="${name}" data-kind="${kind}" data-pagefind-body>
@@ -88,7 +88,10 @@ function onPGlite(cells: Cell[], size: string): string {
 
 const aside = (html: string) => `<p class="aside" data-pagefind-ignore>${html}</p>`;
 
-/** What's handed in from a solution's page is the exercise, whose file has the same name. */
+/**
+ * Returns the download buttons. A solution's page offers the exercise, because that is what the
+ * reader hands in.
+ */
 function downloads({ entry, kind }: Notebook): string {
   const name = entry.file.replace(/\.ipynb$/, '');
   const what = kind === 'solution' ? 'your exercise' : 'this notebook';
@@ -96,7 +99,7 @@ function downloads({ entry, kind }: Notebook): string {
 <button data-download="${name}">Download ${what}</button> <button data-download>Download all your work</button>`);
 }
 
-/** A solution leads back to its exercise, and on to what follows that. */
+/** Returns the links to the previous and next pages. A solution links back to its exercise. */
 function neighbours({ entry, kind }: Notebook, course: Notebook[]): string {
   const index = course.findIndex((each) => each.entry === entry);
   const previous = course[kind === 'solution' ? index : index - 1];
@@ -110,13 +113,18 @@ function link(direction: string, notebook?: Notebook): string {
 <b>${typeset(escape(title))}</b></a>`;
 }
 
-// The cells that `client/page/` brings to life.
+// The functions below write the HTML of cells, which the scripts in `client/page/` make
+// interactive.
 
 const RESET = '<button class="reset" hidden></button>';
 const VERSIONS = '<div class="versions"></div>';
 const OVERRIDDEN = `<p class="notice" data-part="overridden" hidden>A cell further down declares or changes a variable that this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check.</p>`;
 
-/** @param postgresSize such as `5.2 MB` */
+/**
+ * Returns the HTML of a code cell, with its saved output and its buttons.
+ *
+ * @param postgresSize the size of the download, such as `5.2 MB`
+ */
 async function codeCell(cell: Cell, postgresSize: string): Promise<string> {
   if (cell.needs === 'server') return recordedCell(cell);
   const { source, question, needs } = cell;
@@ -135,10 +143,12 @@ async function codeCell(cell: Cell, postgresSize: string): Promise<string> {
   return section(cell, kind, result(saved) + folded);
 }
 
+/** Returns the HTML of a cell in which the reader answers in their own words. */
 function answerCell({ id, source }: Cell): string {
   return `<section class="answer" id="${escape(id)}">${sheet(escape(source), RESET + VERSIONS)}</section>`;
 }
 
+/** Returns the empty section in which the page's script shows the grade. */
 function gradeSection({ entry, kind, cells }: Notebook, postgresSize: string): string {
   const needsPostgres = cells.some(({ needs }) => needs === 'postgres');
   const atOnce = kind === 'solution' && !needsPostgres ? ' data-checks-at-once' : '';
@@ -147,6 +157,7 @@ function gradeSection({ entry, kind, cells }: Notebook, postgresSize: string): s
 <div class="controls" hidden><button>Check the remaining answers</button><span class="note">${note}</span></div></section>`;
 }
 
+/** Returns the HTML of a cell's saved outputs, with all of its tags closed. */
 export const savedOutput = async ({ outputs }: Cell): Promise<string> =>
   balanced(await drawOutputs(outputs));
 
@@ -161,7 +172,8 @@ async function recordedCell(cell: Cell): Promise<string> {
 
 function kindOf({ question, source, hasResult, outputs }: Cell, saved: string): string {
   if (question) return 'check';
-  // A picture that nobody is asked to change is a figure of the text, and so is the game.
+  // The game, and a picture whose code has no comment that asks for a change, are shown as figures
+  // with their code folded away.
   if (/<table class="run"|<iframe|^(<p>)?<img/.test(saved) && !source.includes('//'))
     return 'figure';
   return hasResult || outputs.length > 0 ? 'shows' : 'declares';
@@ -182,13 +194,16 @@ function section({ id, needs, question, declares }: Cell, kind: string, content:
 const result = (html: string) =>
   `<div class="result" data-part="result" aria-live="polite" data-pagefind-ignore>${html}</div>`;
 
-/** HTML drops a line break right after `<pre>`: this one, and not the text's own. */
+/**
+ * HTML drops a line break that directly follows `<pre>`, so we add one to protect the code's own.
+ */
 const sheet = (code: string, below: string) =>
   `<div class="sheet"><div class="code" data-pagefind-weight="0.2"><pre>\n${code}</pre></div><div class="below" data-pagefind-ignore>${below}</div></div>`;
 
-// Keeps the addresses of released pages working after their headings change or their cells are removed.
-
-/** For each notebook, the anchors of commits 11eaa0b and ff20d2e in page order, and the id of each anchor's cell. */
+/**
+ * For each notebook, the anchors of releases 0.1.0 and 0.2.0 in page order, each with the id of its
+ * cell. They keep old links working after a heading changes or a cell is removed.
+ */
 const RELEASED: Record<string, Record<string, string> | undefined> = releasedAnchors;
 
 /**

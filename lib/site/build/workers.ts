@@ -1,4 +1,5 @@
-// The two workers, and the files that they load.
+// Builds the worker that runs cells and the worker that checks types, with the files that they
+// load.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -8,9 +9,11 @@ import { bundle, CLIENT, LIB } from './bundle';
 import { SERVER_ONLY_NAMES } from './needs';
 import type { OutputDirectory } from './output-directory';
 
+/** Returns the paths of the SQL and the price files that the importer reads. */
 export const importerFiles = (): string[] =>
   ['lib/real/importer.sql', 'data/monday.csv', 'data/tuesday.csv'].filter(existsSync);
 
+/** Writes the scripts of both workers, and the type declarations that the editor uses. */
 export async function writeWorkers(out: OutputDirectory, pglite: PGliteFiles): Promise<void> {
   const files = importerFiles().map((file) => [file, readFileSync(file, 'base64')]);
   out.write('types.json', JSON.stringify(declarations()));
@@ -28,7 +31,11 @@ export async function writeWorkers(out: OutputDirectory, pglite: PGliteFiles): P
   });
 }
 
-/** Compressed here, so that the size on the page is true on any host. As `.gz`, some would unpack them. */
+/**
+ * Writes PGlite's files, and returns their directory and size. We compress them ourselves, so that
+ * the size which a page announces is right on any host. They aren't named `.gz`, because some hosts
+ * would then decompress them.
+ */
 export function writePGlite(out: OutputDirectory): PGliteFiles {
   const dist = dirname(require.resolve('@electric-sql/pglite'));
   const { version } = JSON.parse(readFileSync(join(dist, '../package.json'), 'utf8'));
@@ -75,12 +82,14 @@ const assertInPage: Plugin = {
   },
 };
 
-/** Node's own types would be larger than all else. */
+/**
+ * Node's own declarations would be larger than all the others together, so we only declare this.
+ */
 const NODE = `declare module 'node:timers/promises' {
   function setTimeout<T = void>(ms?: number, value?: T): Promise<T>;
 }`;
 
-/** What TypeScript knows about the language, the library and the modules of a page, by path. */
+/** Returns the declaration files for the language, the library and a page's modules, by path. */
 function declarations(): Record<string, string> {
   const read = (directory: string, names: RegExp, to: string) =>
     readdirSync(directory, { recursive: true, encoding: 'utf8' })

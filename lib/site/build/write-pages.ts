@@ -16,7 +16,7 @@ import { decodeText } from '../../grade/runner/read-notebook';
 import { highlightedHtml } from '../client/editor/highlight';
 import { Markdown } from './markdown';
 
-/** Writes all but the game, from the course in the working directory. */
+/** Writes everything except the game, from the course in the working directory. */
 export async function writePages(out: OutputDirectory): Promise<void> {
   const pglite = writePGlite(out);
   await Promise.all([
@@ -47,15 +47,16 @@ async function writeTexts(out: OutputDirectory, postgresSize: string): Promise<v
     write(page);
     if (notebook.saved) out.write(`${notebook.name}.ipynb`, JSON.stringify(notebook.saved));
     else console.error(`One page is empty, because ${notebook.problem}`);
-    if (notebook.kind !== 'solution') searchable.push(page); // an excerpt would give away an answer
+    // Solutions aren't indexed, because an excerpt would give away an answer.
+    if (notebook.kind !== 'solution') searchable.push(page);
   }
-  // The set grows while it's read: a README links to other files.
+  // This loop also visits the files that it adds, because a README links to further files.
   for (const file of links.documents) write(documentPage(file, links));
   for (const file of importerFiles()) out.write(file, readFileSync(file));
 
   // Pagefind is a native program, which some platforms lack.
   await writeSearchIndex(out, searchable).catch((error: Error) =>
-    console.error(`The pages have no search: ${error.message}`),
+    console.error(`The pages work, but have no search, because Pagefind failed: ${error.message}`),
   );
 }
 
@@ -81,7 +82,7 @@ function exerciseOf({ name, entry: { number, timeLimitSeconds }, cells }: Notebo
   };
 }
 
-/** A README or a source file that a page links to. */
+/** Returns the page for a README or a source file that another page links to. */
 function documentPage(file: string, links: Links): Page {
   const text = decodeText(readFileSync(file));
   const code = file.endsWith('.ts') ? highlightedHtml(text, false) : escape(text);
@@ -91,6 +92,7 @@ function documentPage(file: string, links: Links): Page {
   return { path: pagePath(file), title: file, label: escape(file), body: `<main>${html}</main>` };
 }
 
+/** Indexes the pages with Pagefind, and writes the index and its script to `pagefind/`. */
 export async function writeSearchIndex(out: OutputDirectory, pages: Page[]): Promise<void> {
   const pagefind = await importPagefind();
   try {
@@ -108,7 +110,10 @@ export async function writeSearchIndex(out: OutputDirectory, pages: Page[]): Pro
   }
 }
 
-/** It can only be imported, and our compiler turns an `import()` that it sees into `require()`. */
+/**
+ * Pagefind can't be loaded with `require()`, so this hides the `import()` that our compiler would
+ * rewrite.
+ */
 const importPagefind = new Function("return import('pagefind')") as () => Promise<
   typeof import('pagefind', { with: { 'resolution-mode': 'import' } })
 >;

@@ -1,6 +1,9 @@
 // What the build tells the pages about the course.
 
-/** `postgres` runs on a page, on PGlite. `server` doesn't, so its saved output is shown. */
+/**
+ * What a cell needs in order to run. A page provides `postgres` through PGlite, but it can't
+ * provide a `server`, so it shows the saved output of such a cell.
+ */
 export type Needs = 'nothing' | 'postgres' | 'server';
 
 export interface CodeCell {

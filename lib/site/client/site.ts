@@ -1,30 +1,36 @@
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
-// What all scripts of a page need: the site's address, its files, and elements.
+// Helpers that all scripts of a page use to load the site's files, and to find and create elements.
 import once from 'lodash/once';
 import type { Course } from './course';
 
-/** The site may be served from any directory of its host. */
+/** The address of the site's root, which may be any directory of its host. */
 export const root = new URL(document.documentElement.dataset.root!, location.href);
 
+/** Returns the contents of `course.json`, which is downloaded only once. */
 export const loadCourse = once(() => fetchJson<Course>('course.json'));
 
+/** Downloads and parses a JSON file, given its path from the site's root. */
 export async function fetchJson<Content>(path: string): Promise<Content> {
   const response = await fetch(new URL(path, root), { cache: 'no-cache' });
-  if (!response.ok) throw new Error(`${path} could not be loaded (${response.status}).`);
+  if (!response.ok)
+    throw new Error(
+      `${path} could not be loaded (HTTP status ${response.status}). Reload the page to try again.`,
+    );
   return response.json();
 }
 
-/** An element that the build has put on the page. */
+/** Returns the first element that matches. The build must have put such an element on the page. */
 export function find(selector: string, within: ParentNode = document): HTMLElement {
   return within.querySelector<HTMLElement>(selector)!;
 }
 
+/** Returns all the elements that match, as an array. */
 export function findAll(selector: string, within: ParentNode = document): HTMLElement[] {
   return [...within.querySelectorAll<HTMLElement>(selector)];
 }
 
-/** A new element. Strings among its children stay text. */
+/** Creates an element. A child that is a string becomes text, and is never parsed as HTML. */
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   properties: Partial<HTMLElementTagNameMap[Tag]> = {},

@@ -38,7 +38,7 @@ export function testReading(site: Site): void {
 
   test('no link is dead', () => assert.deepEqual(deadLinks(site.directory), []));
 
-  test('the addresses of commit 11eaa0b still work', async () => {
+  test('the addresses of release 0.1.0 still work', async () => {
     const notebooks = releasedFiles();
     assert.equal(notebooks.length, 25);
     const pages = notebooks.map((file) => file.replace('.ipynb', '.html'));

@@ -94,8 +94,8 @@ export function testSavedWork(site: Site): void {
     const page = await site.open('play.html');
     const lesson = 'notebooks/02-a-lease';
     const records = {
-      [`${lesson}.html`]: { 'removed-1': '// typed in 11eaa0b' },
-      [`draft:${lesson}:removed-2`]: { text: '// typed in ff20d2e', base: 'x', earlier: [] },
+      [`${lesson}.html`]: { 'removed-1': '// typed in 0.1.0' },
+      [`draft:${lesson}:removed-2`]: { text: '// typed in 0.2.0', base: 'x', earlier: [] },
       [`draft:${lesson}:removed-3`]: { text: '', base: 'x', earlier: [] },
     };
     for (const [key, value] of Object.entries(records)) {
@@ -104,14 +104,14 @@ export function testSavedWork(site: Site): void {
     }
     await page.goto(site.url(`${lesson}.html`));
     assert.deepEqual(await page.locator('.orphans > div').allTextContents(), [
-      '// typed in 11eaa0bDelete',
-      '// typed in ff20d2eDelete',
+      '// typed in 0.1.0Delete',
+      '// typed in 0.2.0Delete',
     ]);
     const file = await download(page, 'Download this notebook', site.directory);
-    assert.match(readFileSync(file, 'utf8'), /typed in 11eaa0b[^]*typed in ff20d2e/);
+    assert.match(readFileSync(file, 'utf8'), /typed in 0.1.0[^]*typed in 0.2.0/);
   });
 
-  test('a draft of commit 11eaa0b opens and is graded, and its ✓ lasts as long as it is right', async () => {
+  test('a draft of release 0.1.0 opens and is graded, and its ✓ lasts as long as it is right', async () => {
     const page = await site.open('play.html');
     const record = [
       `lease-lab ${BASE}${NAME}.html`,

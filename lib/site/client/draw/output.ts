@@ -1,4 +1,5 @@
-// A cell's outputs in the look of a page, whether they were saved or have just been made.
+// Draws a cell's outputs in the style of the pages, whether they were saved or have just been
+// produced.
 import escape from 'lodash/escape';
 import { chartSvg } from '../../../show/chart';
 import { redrawRuns } from '../../../show/draw-run';
@@ -12,6 +13,7 @@ export type Bundle = Record<string, unknown>;
 
 const PHONE_WIDTH = 340;
 
+/** Returns the HTML for a cell's outputs. An output that can't be drawn is shown as text. */
 export async function drawOutputs(bundles: Bundle[]): Promise<string> {
   const drawn = bundles.map((bundle) => draw(bundle).catch(() => asText(bundle)));
   return (await Promise.all(drawn)).join('');
@@ -41,11 +43,14 @@ function drawHtml(html: string): string {
 const gameFrame = (address: string) =>
   `<iframe src="${address}" title="Play the scheduler" loading="lazy"></iframe>`;
 
-/** A table with a name such as READS_AND_WRITES would be wider than a phone. */
+/** Lets a name such as READS_AND_WRITES wrap, because its table would be wider than a phone. */
 const withBreakableNames = (html: string) =>
   html.replace(/(?<=>)[^<>]+(?=<\/t[dh]>)/g, (text) => text.replaceAll('_', '_<wbr>'));
 
-/** A notebook's colours must do for both themes, so they have too little contrast on either. */
+/**
+ * Replaces a notebook's text colours with those of the page's theme. A notebook's colours have to
+ * suit both light and dark backgrounds, so they have little contrast on either.
+ */
 function withThemedText(html: string): string {
   return Object.entries(COLOURS).reduce(
     (text, [name, colour]) =>
@@ -54,7 +59,7 @@ function withThemedText(html: string): string {
   );
 }
 
-/** It can be focused, so that the keyboard can scroll it. */
+/** Returns an output's plain text in a block that takes the focus, so that keys can scroll it. */
 const asText = (bundle: Bundle) =>
   `<pre tabindex="0">${escape(textOf(bundle, 'text/plain'))}</pre>`;
 

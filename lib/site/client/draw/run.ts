@@ -12,11 +12,12 @@ const WIDE: RunLook = {
 };
 const NARROW: RunLook = { ...WIDE, lane: 30, times: false };
 
+/** Returns the HTML of a run's timeline, drawn once for a wide screen and once for a phone. */
 export function drawRunOnPage(run: RunPicture): string {
   return forBothWidths(drawRun(run, WIDE), drawRun(run, NARROW));
 }
 
-/** The style sheet shows one of the two. */
+/** Returns both versions of a picture, of which the style sheet shows the one that fits. */
 export function forBothWidths(wide: string, narrow: string): string {
   return `<div class="wide">${wide}</div><div class="narrow">${narrow}</div>`;
 }

@@ -16,23 +16,27 @@ import { courseHighlights, SYNTAX } from './highlight';
 import { typeScriptHelp } from './typescript';
 
 export interface Editor {
-  /** The editor's own undo takes it back. */
+  /** Replaces the text, in a step that the editor's undo command can reverse. */
   setText(text: string): void;
   focus(anchor: number, head: number): void;
-  /** Until the next click or other key. */
+  /** Makes Tab leave the editor instead of indenting, until the next click or other key. */
   letTabLeave(): void;
 }
 
 export interface EditorOptions {
   label: string;
   onInput(text: string): void;
-  /** Missing for an answer in words. */
+  /** This is missing if the text is an answer in words. */
   code?: { run(): void; inPage(): CellInPage };
 }
 
-/** CodeMirror's own two seconds between Esc and Tab are too few for some. Any other key ends it. */
+/**
+ * How long Tab leaves the editor after Esc, unless another key is pressed. CodeMirror's default of
+ * two seconds is too short for some readers.
+ */
 const ESCAPE_LASTS_MS = 600_000;
 
+/** Adds a CodeMirror editor to `parent`, and returns the methods that control it. */
 export function createEditor(parent: HTMLElement, text: string, options: EditorOptions): Editor {
   const { label, code, onInput } = options;
   const view = new EditorView({

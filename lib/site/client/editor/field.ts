@@ -11,7 +11,10 @@ type FieldOptions = Omit<EditorOptions, 'onInput'> & {
 export class Field {
   private current: string;
   private editor?: Editor;
-  /** Replacing the element in the middle of a click would lose the cursor's place. */
+  /**
+   * Resolves when the pointer is released. Replacing the element during a click would lose the
+   * cursor's position.
+   */
   private released?: Promise<unknown>;
 
   constructor(
@@ -81,7 +84,10 @@ export class Field {
     if (!this.released && this.current === textAtFocus) this.editor.letTabLeave();
   }
 
-  /** Browsers write a new line in several ways, and only `innerText` counts them all. */
+  /**
+   * Returns the offset of one end of the selection. It inserts a marker and reads `innerText`,
+   * because browsers represent line breaks in several ways, and only `innerText` counts them all.
+   */
   private selectionEdge(edge: 'start' | 'end'): number {
     const selection = getSelection()!;
     if (!this.plain.contains(selection.anchorNode)) return 0;

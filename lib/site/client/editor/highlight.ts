@@ -1,4 +1,4 @@
-// The colours of code, the same before the editor has loaded and in it.
+// Highlights code, in the same way before and after the editor has loaded.
 import { highlightTree, tagHighlighter, tags } from '@lezer/highlight';
 import { parser } from '@lezer/javascript';
 import escape from 'lodash/escape';
@@ -16,7 +16,11 @@ export const SYNTAX = tagHighlighter([
 
 const typescript = parser.configure({ dialect: 'ts' });
 
-/** @param invites whether to light what the reader is asked to change */
+/**
+ * Returns code as HTML with syntax highlighting.
+ *
+ * @param invites whether to also highlight the values that the reader is asked to change
+ */
 export function highlightedHtml(code: string, invites = true): string {
   const classes = Array<string>(code.length).fill('');
   highlightTree(typescript.parse(code), SYNTAX, (from, to, name) => classes.fill(name, from, to));
@@ -33,7 +37,10 @@ export function highlightedHtml(code: string, invites = true): string {
   return html;
 }
 
-/** What no grammar knows: the clients in an ordering, and where it's the reader's turn. */
+/**
+ * Returns the highlights that are specific to the course: the clients' letters in an ordering, and
+ * the code that the reader is asked to change.
+ */
 export function courseHighlights(code: string): Highlight[] {
   const turns = [...invitations(code), ...spansOf(code, /notAttempted\(\)/g)];
   return [...clientLetters(code), ...turns.map((span) => ({ ...span, className: 'turn' }))];

@@ -10,7 +10,7 @@ import { element } from '../site';
 import { askTypeScript } from '../types/ask';
 import type { CellInPage } from '../types/messages';
 
-/** Completion, help on hover, and errors in place. */
+/** Returns the editor extension for completion, help on hover, and underlined type errors. */
 export function typeScriptHelp(cell: () => CellInPage): Extension {
   return [
     autocompletion({ override: [(context) => complete(cell(), context)], icons: false }),

@@ -13,7 +13,8 @@ printErrorsWithMessages();
 
 onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
   for (const id of Object.keys(verdicts)) delete verdicts[id];
-  clearOutput(); // what an earlier cell's timers printed isn't this cell's
+  // Discard whatever an earlier cell's timers have printed since that cell ended.
+  clearOutput();
   const error = await new Promise<string | undefined>((resolve) => {
     failCell = (thrown) => resolve(describeError(thrown, request.index));
     runCell(request).then(() => resolve(undefined), failCell);
@@ -32,7 +33,8 @@ addEventListener('error', (event) => {
   failCell(event.error);
 });
 
-// `race` replaces the timers while it runs, and has a later listener for its clients' rejections.
+// `race` handles its clients' rejections in a listener that runs after ours, so we wait for it. We
+// keep a copy of `setTimeout`, because `race` replaces the global one during a search.
 const afterOtherListeners = setTimeout.bind(globalThis);
 addEventListener('unhandledrejection', (event) => {
   const fail = failCell;

@@ -1,4 +1,4 @@
-// The script of the contents: progress and search.
+// The script of the start page, which shows the reader's progress and connects the search.
 import { connectSearch } from '../page/search';
 import { element, find, findAll, loadCourse } from '../site';
 import { store } from '../work/browser-store';

@@ -5,7 +5,7 @@ import { lastPosition, rememberPlayed, rememberPosition } from '../game/progress
 import { type Game, isOver, LEVELS, linkOf, movesOf, nextLevel, openGame } from '../game/rules';
 import { find } from '../site';
 
-/** In a notebook and in lessons, the game stands in a frame. */
+/** The iframe that contains the game, if it is embedded in a notebook or in a lesson's page. */
 const frame = window.frameElement as HTMLElement | null;
 const sheet = find('.game');
 const board: Board = {
@@ -24,7 +24,8 @@ onhashchange = () => {
 };
 draw();
 if (frame) fitInto(frame);
-else sheet.focus({ preventScroll: true }); // a frame would scroll the lesson to itself
+// An embedded game doesn't take the focus, because that would scroll the lesson to it.
+else sheet.focus({ preventScroll: true });
 
 function draw(): void {
   sheet.innerHTML = drawBoard(board);
@@ -41,7 +42,8 @@ function act(action: string): void {
   else return;
   const focused = document.activeElement?.id;
   draw();
-  sheet.focus({ preventScroll: true }); // for keys, where the button is gone or disabled now
+  // The button that had the focus may now be gone or disabled, and keys must keep working.
+  sheet.focus({ preventScroll: true });
   document.getElementById(focused ?? '')?.focus({ preventScroll: true });
 }
 
@@ -61,7 +63,8 @@ function fitInto({ style }: HTMLElement): void {
   );
   const { body } = parent.document;
   const followTheme = () => {
-    const isLight = body.dataset.jpThemeLight; // JupyterLab has themes of its own
+    // JupyterLab's theme is independent of the system's colour scheme.
+    const isLight = body.dataset.jpThemeLight;
     if (isLight) document.documentElement.style.colorScheme = isLight === 'true' ? 'light' : 'dark';
   };
   new MutationObserver(followTheme).observe(body, { attributeFilter: ['data-jp-theme-light'] });

@@ -20,11 +20,11 @@ import {
 export interface Board {
   game: Game;
   showsOdds: boolean;
-  /** The game is the winning run of the level before. */
+  /** Whether the game repeats the ordering that won the previous level. */
   isReplay: boolean;
 }
 
-/** After so many games on a level that can't be won, the player is told. */
+/** After this many games on a level that can't be won, the player is told that it can't. */
 const TRIES = 3;
 
 const RULES = `<div class="rules"><p>An account holds 100. Client <b class="A">A</b> wants to add 50 and client <b class="B">B</b> wants to add 10, so the balance should end at 160. Each client acquires the lock, reads the balance, and writes the new balance.</p>
@@ -37,7 +37,7 @@ const LEVEL_RULES: Record<Fencing, string> = {
   VERSION: 'Storage rejects a write if another client has written since the writer’s read.',
 };
 
-/** The game as HTML. A button's id says what it does. */
+/** Returns the game as HTML. The id of each button names the action that it performs. */
 export function drawBoard(board: Board): string {
   const { game, showsOdds } = board;
   const { storage, steps, word } = game;
@@ -65,7 +65,7 @@ function levels(game: Game): string {
   return buttons.join(' ');
 }
 
-/** A button for each step that can come next. It fills up with the odds that an update will be lost. */
+/** Returns a button for each possible step. Its background can show the odds of a lost update. */
 function moves({ game, showsOdds }: Board): string {
   const buttons = Object.entries(movesOf(game)).map(([letter, says]) => {
     const { lost, of } = oddsOf({ ...game, word: game.word + letter });
@@ -77,7 +77,7 @@ function moves({ game, showsOdds }: Board): string {
   return buttons.join(' ');
 }
 
-/** The verdict, and the way on. */
+/** Returns the verdict on a finished game, and a button to continue. */
 function ending(board: Board): string {
   const { game } = board;
   const next = nextLevel(game);

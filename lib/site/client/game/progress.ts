@@ -2,23 +2,26 @@ import type { Fencing } from '../../../sim/storage';
 import { store } from '../work/browser-store';
 import { type Game, linkOf, traceOf } from './rules';
 
-/** The orderings that the player has brought to their end under this game's rules. */
+/** Returns the orderings that the player has completed under this game's rules. */
 export function playedIn(game: Game): string[] {
   return store.get<{ orderings: string[] }>(keyOf(game))?.orderings ?? [];
 }
 
+/** Saves the ordering of a finished game. */
 export function rememberPlayed(game: Game): void {
   store.set(keyOf(game), { orderings: [...new Set([...playedIn(game), game.word])] });
 }
 
+/** Returns the orderings with which the player has lost an update, and so won, on a level. */
 export function winsAgainst(storage: Fencing, { steps }: Game): string[] {
   const rules = { storage, steps, word: '' };
   return playedIn(rules).filter((word) => traceOf({ ...rules, word }).lostUpdate);
 }
 
-/** The link of the game as the player left it. */
+/** Returns the link to the game as the player left it, or '' if they haven't played. */
 export const lastPosition = (): string => store.get<{ link: string }>('game')?.link ?? '';
 
+/** Saves the position, so that the game reopens there. */
 export function rememberPosition(game: Game): void {
   store.set('game', { link: linkOf(game) });
 }

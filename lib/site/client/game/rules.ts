@@ -17,14 +17,19 @@ export const LEVELS: Record<Fencing, string> = {
   VERSION: 'version numbers',
 };
 
-/** A game is its rules and the steps so far, written as a word. So undo only shortens the word. */
+/**
+ * A game consists of its rules and the ordering so far, so undoing a step only removes a letter.
+ */
 export interface Game {
   storage: Fencing;
   steps?: readonly Step[];
   word: string;
 }
 
-/** Opens a link's game, such as `#NONE,AAPBBB`, and plays it as far as it goes. Names of steps may follow. */
+/**
+ * Returns the game for a link such as `#NONE,AAPBBB`, leaving out impossible moves. The names of
+ * each client's steps may follow the ordering, separated by commas.
+ */
 export function openGame(link: string): Game {
   const [storage, word = '', ...steps] = link.slice(1).split(',');
   const game: Game = {
@@ -41,20 +46,22 @@ export function openGame(link: string): Game {
   }
 }
 
+/** Returns the URL fragment from which `openGame` restores a game. */
 export const linkOf = ({ storage, word, steps = [] }: Game): string =>
   `#${[storage, word, ...steps]}`;
 
+/** Returns the level after this game's level, or undefined after the last one. */
 export function nextLevel({ storage }: Game): Fencing | undefined {
   const levels = Object.keys(LEVELS) as Fencing[];
   return levels[levels.indexOf(storage) + 1];
 }
 
-/** The run so far. When nothing more can be decided, it's told to its end. */
+/** Returns the run so far. Once the player has no move left, it includes the run's final events. */
 export function traceOf(game: Game): Trace<LockOrStorage> {
   return isOver(game) ? runOrdering(game.word, game) : runOf(game, []).trace();
 }
 
-/** What the player can let happen next, by its letter. */
+/** Returns a description of each possible next move, by its letter. */
 export function movesOf(game: Game): Record<string, string> {
   const left = leftIn(game);
   const { clients, steps } = runOf(game);
@@ -74,9 +81,10 @@ export function movesOf(game: Game): Record<string, string> {
   return moves;
 }
 
+/** Returns whether the player has no move left. */
 export const isOver = (game: Game) => isEmpty(movesOf(game));
 
-/** In how many of the ways to go on an update is lost. */
+/** Returns how many orderings continue from this position, and how many of them lose an update. */
 export function oddsOf(game: Game): { lost: number; of: number } {
   const { violations, orderings } = countByMerging({
     ...accountWorld({ ...game, letters: leftIn(game) }),
@@ -86,7 +94,10 @@ export function oddsOf(game: Game): { lost: number; of: number } {
   return { lost: violations, of: orderings };
 }
 
-/** How many steps it takes to lose an update, and in how many ways so few are enough. Some rules prevent it. */
+/**
+ * Returns the fewest steps that lose an update, and how many orderings of that length do so. It
+ * returns undefined if the rules prevent lost updates.
+ */
 export function shortestLoss(rules: Game): { steps: number; ways: number } | undefined {
   let games = [{ ...rules, word: '', ways: 1 }];
   for (let steps = 1; games.length > 0; steps += 1) {
@@ -95,7 +106,7 @@ export function shortestLoss(rules: Game): { steps: number; ways: number } | und
     );
     const ways = sumBy(games, (game) => (runOf(game).lostUpdate ? game.ways : 0));
     if (ways > 0) return { steps, ways };
-    // With many steps there are too many words to play each.
+    // Equal states are merged, because a long game has too many orderings to play each of them.
     const same = groupBy(games, (game) => accountMergeKey(runOf(game), leftIn(game)));
     games = Object.values(same).map((each) => ({ ...each[0], ways: sumBy(each, 'ways') }));
   }

@@ -9,7 +9,7 @@ import type { Outcome, PlainVerdict, Progress } from '../worker/messages';
 export class Cell {
   readonly needs: Needs;
   readonly question?: string;
-  /** Its result is on the page. */
+  /** Whether the cell's result is visible to the reader. */
   isShown: boolean;
   private showsPass = false;
 
@@ -35,7 +35,10 @@ export class Cell {
     return this.isEditable && this.part('error').hasChildNodes();
   }
 
-  /** Half-typed SQL would change the database, so a cell that uses it waits for Run. */
+  /**
+   * Whether the cell runs again as the reader types. A cell that uses PostgreSQL waits for Run,
+   * because half-typed SQL could change the database.
+   */
   get followsTyping(): boolean {
     return this.isShown && this.needs === 'nothing';
   }
@@ -44,32 +47,40 @@ export class Cell {
     return this.part('result').classList.contains('old');
   }
 
+  /** Shows the output or the error of a run. */
   show({ html, error = '', verdicts = {} }: Outcome): void {
     this.part('error').textContent = error;
     if (error && !html) return this.markOutdated();
     this.part('result').classList.remove('old');
-    // What only had to run for another cell might give away an answer.
+    // If the cell only ran because a later cell needed it, its result stays hidden, since it might
+    // give away an answer.
     if (this.isShown) this.part('result').innerHTML = html;
     this.showsPass = Object.values(verdicts).some(({ result }) => result === 'passed');
   }
 
+  /** Shows the verdict that this check gave earlier, without running it. */
   showSavedVerdict({ result, message }: PlainVerdict): void {
     this.isShown = true;
     this.show({ html: typeset(prose(`${HEADS[result]} ${message}`).html) });
     this.showsPass = result === 'passed';
   }
 
-  /** A result fades until there's a new one, but a check's ✓ goes. */
+  /**
+   * Fades the result until there is a new one. A check's ✓ is removed, because it may no longer be
+   * true.
+   */
   markOutdated(): void {
     this.part('result').classList.add('old');
     if (this.showsPass) this.part('result').replaceChildren();
   }
 
+  /** Turns the Run button into a Stop button, and shows the progress next to it. */
   showBusy(progress: Progress): void {
     this.part('run').textContent = 'Stop';
     showProgress(this.part('note'), progress);
   }
 
+  /** Restores the Run or Check button after a run. */
   showIdle(): void {
     this.section.ariaBusy = 'false';
     this.part('run').textContent = this.question ? 'Check' : 'Run';
@@ -77,18 +88,20 @@ export class Cell {
     this.part('note').textContent = follows ? 'The result updates as you type.' : '';
   }
 
+  /** Returns one of the elements that the build has marked with `data-part`. */
   part(name: 'result' | 'error' | 'run' | 'note' | 'overridden'): HTMLElement {
     return find(`[data-part="${name}"]`, this.section);
   }
 }
 
+/** Replaces an element's contents with a progress text, and a bar if the fraction is known. */
 export function showProgress(within: HTMLElement, { text, fraction }: Progress): void {
   const bar =
     fraction === undefined ? [] : [element('progress', { value: fraction, ariaLabel: text })];
   within.replaceChildren(text, ...bar);
 }
 
-/** Paper has no buttons, so it gets all answers and results. Afterwards they're hidden again. */
+/** Reveals all answers and saved results while the page is printed, and hides them afterwards. */
 export function revealWhilePrinting(cells: Cell[]): void {
   addEventListener('beforeprint', () => {
     const results = addSavedResults(cells);
@@ -105,7 +118,8 @@ export function revealWhilePrinting(cells: Cell[]): void {
 function addSavedResults(cells: Cell[]): HTMLElement[] {
   const filled: HTMLElement[] = [];
   for (const cell of cells) {
-    if (cell.draft.isEdited) break; // from here on, the results may differ
+    // The saved results may be wrong from the first edited cell onwards.
+    if (cell.draft.isEdited) break;
     const saved = cell.section.querySelector('template');
     if (!saved || cell.isShown) continue;
     cell.part('result').innerHTML = saved.innerHTML;

@@ -42,13 +42,17 @@ class ExerciseRun {
     private readonly report: (progress: Progress) => void,
   ) {
     this.runner = new Runner((progress) => {
-      // A download doesn't count against the answer.
+      // The time limit starts again during a download, so that a slow network can't fail an answer.
       if (progress.fraction !== undefined) this.setDeadline();
       report(progress.text ? progress : { text: this.status });
     });
   }
 
-  /** @throws if the check itself can't run, which says nothing about the answer */
+  /**
+   * Runs the exercise's cells if necessary, and returns the verdict on one answer.
+   *
+   * @throws if the check itself can't run, which says nothing about the answer
+   */
   async check(id: string, source: string): Promise<PlainVerdict> {
     this.status = `Checking ${id}`;
     this.report({ text: this.status });
@@ -69,7 +73,8 @@ class ExerciseRun {
   }
 
   private async runCells(): Promise<void> {
-    await askTypeScript('problems', { sources: this.sources, index: 0 }); // loads it, untimed
+    // This loads TypeScript before the time limit starts.
+    await askTypeScript('problems', { sources: this.sources, index: 0 });
     for (const [index, { question }] of this.exercise.cells.entries()) {
       if (question || this.endless.has(index)) continue;
       const { stopped } = await this.run(this.sources, index);

@@ -3,11 +3,16 @@ import { typeErrors } from '../types/ask';
 import type { CellInPage } from '../types/messages';
 import type { Outcome, Progress, RunRequest, WorkerMessage } from '../worker/messages';
 
-/** `stopped` says that the worker is gone, and with it all that earlier cells have declared. */
+/**
+ * If `stopped` is set, the worker has ended, and everything that earlier cells declared is lost.
+ */
 export type RunResult = Outcome & { stopped?: boolean };
 
 interface RunOptions {
-  /** Unchanged cells have no type errors, and TypeScript is a large download. */
+  /**
+   * This is off for unchanged cells, because they have no type errors and TypeScript is a large
+   * download.
+   */
   checksTypes?: boolean;
   importsOnly?: boolean;
 }
@@ -19,13 +24,15 @@ export class Runner {
 
   constructor(private readonly onProgress: (progress: Progress) => void = () => {}) {}
 
+  /** Runs a cell, and resolves with its output or its error. */
   run(cell: CellInPage, { checksTypes, importsOnly }: RunOptions = {}): Promise<RunResult> {
     const { index, sources } = cell;
     return new Promise((finish) => {
       this.finish = finish;
       void Promise.resolve(checksTypes ? typeErrors(cell) : '').then(async (error) => {
         if (this.finish !== finish) return;
-        // As in the kernel, a cell with a type error doesn't run. An empty one takes its names away.
+        // As in the kernel, a cell with a type error doesn't run. We run an empty cell in its
+        // place, which removes the names that it declared earlier.
         const outcome = await this.send({
           index,
           source: error ? '' : sources[index],
@@ -36,6 +43,7 @@ export class Runner {
     });
   }
 
+  /** Ends the worker. A cell that is running gets `reason` as its error. */
   stop(reason: string): void {
     this.worker?.terminate();
     this.finish?.({ html: '', error: reason, stopped: true });

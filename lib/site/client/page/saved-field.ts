@@ -6,7 +6,7 @@ import { Draft, draftKey, savedDrafts } from '../work/drafts';
 
 type Options = Omit<EditorOptions, 'onInput'> & { onChange?(): void };
 
-/** Makes a cell's text editable, saves it at every key, and follows other tabs. */
+/** Makes a cell's text editable, saves it after every key, and shows changes from other tabs. */
 export function connectField(section: HTMLElement, draft: Draft, options: Options): void {
   const field = new Field(find('.code > pre', section), {
     ...options,

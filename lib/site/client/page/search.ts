@@ -26,6 +26,7 @@ const MAX_HITS = 8;
 const ABBREVIATION = /^[A-Z]{2,3}$/;
 const LOAD_FAILURE = 'The search could not be loaded. Make sure that you are online, and reload.';
 
+/** Makes the search box show the matching pages as the reader types. */
 export function connectSearch(): void {
   const input = find('#search') as HTMLInputElement;
   const update = async () => {
@@ -34,7 +35,7 @@ export function connectSearch(): void {
     if (input.value === query) find('.hits').replaceChildren(...shown);
   };
   input.oninput = update;
-  // Back restores the query after this event, and without an `input`.
+  // The Back button restores the query after `pageshow`, and fires no `input` event.
   addEventListener('pageshow', () => setTimeout(update));
 }
 
@@ -63,7 +64,10 @@ async function pagesWithAllWords(pagefind: Pagefind, query: string): Promise<Res
   );
 }
 
-/** The pages with any form of the word. If there are none, the word may be only half typed. */
+/**
+ * Returns the pages with any form of the word. If there are none, the word may be half typed, so it
+ * returns the pages that contain it as part of a longer word.
+ */
 async function pagesWithWord(pagefind: Pagefind, word: string): Promise<Result[]> {
   const { results: whole } = await pagefind.search(`"${word}"`);
   if (whole.length > 0 || ABBREVIATION.test(word)) return whole;

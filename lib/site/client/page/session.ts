@@ -5,14 +5,14 @@ import type { Progress } from '../worker/messages';
 import type { Cell } from './cell';
 import { Runner, type RunResult } from './runner';
 
-/** How long somebody stops typing before their code runs. */
+/** Edited code runs after the reader has stopped typing for this long. */
 const TYPING_PAUSE_MS = 300;
-/** A cell that's done sooner never shows Stop. */
+/** A cell that finishes within this time never shows a Stop button. */
 const PROGRESS_EVERY_MS = 200;
 
 type Extent = 'imports' | 'all';
 
-/** Decides which cells of a page run, and when. Whatever stands above a cell runs before it. */
+/** Decides which cells of a page run, and when. The cells above a cell always run before it. */
 export class Session {
   private readonly runner = new Runner((progress) => (this.progress = progress));
   /** The cells whose results have to be brought up to date. */
@@ -28,7 +28,7 @@ export class Session {
 
   constructor(
     private readonly cells: Cell[],
-    /** Only the checks of an exercise count: a solution's pass, too. */
+    /** Verdicts are only saved on an exercise's page, because a solution's checks always pass. */
     private readonly keepsMarks: boolean,
   ) {}
 
@@ -36,9 +36,9 @@ export class Session {
     return this.cells.map(({ source }) => source);
   }
 
-  /** An answer is run to be checked. */
+  /** Runs a cell. If the cell contains an answer, that answer's check runs too. */
   run(cell: Cell): void {
-    // A cell above may have failed for want of a download.
+    // A cell above may have failed because a download did, so it is tried again.
     for (const above of this.cells.slice(0, cell.index)) {
       if (above.hasError && above !== this.running) this.sent.delete(above);
     }
@@ -51,7 +51,10 @@ export class Session {
     void this.update();
   }
 
-  /** What a cell's button does. */
+  /**
+   * Handles a click on a cell's button, which stops the cell if it is running, and otherwise runs
+   * it.
+   */
   runOrStop(cell: Cell): void {
     const waitsForNewCode = this.wanted.has(cell) && this.running && !this.sent.has(this.running);
     if (cell === this.target && this.isStoppable && !waitsForNewCode)
@@ -59,6 +62,10 @@ export class Session {
     else this.run(cell);
   }
 
+  /**
+   * Marks the results from an edited cell onwards as outdated, and updates them after a pause in
+   * typing.
+   */
   changed(edited: Cell): void {
     for (const cell of this.cells.slice(edited.index)) {
       this.sent.delete(cell);
@@ -71,12 +78,13 @@ export class Session {
     }
     clearTimeout(this.typingTimer);
     this.typingTimer = setTimeout(() => {
-      // PostgreSQL would take seconds to start again.
+      // A run that uses PostgreSQL isn't stopped, because restarting PostgreSQL takes seconds.
       if (this.target?.needs !== 'postgres') this.stopOutdatedRun();
       void this.update();
     }, TYPING_PAUSE_MS);
   }
 
+  /** Shows the saved verdict of each check whose answer hasn't changed since it was checked. */
   showSavedVerdicts(cells = this.cells): void {
     if (!this.keepsMarks) return;
     for (const cell of cells) {
@@ -92,7 +100,8 @@ export class Session {
     this.wanted.add(cell);
     cell.section.ariaBusy = 'true';
     if (!cell.question) return;
-    // Code that has been deleted since may have changed their values.
+    // The cells that a check uses run again, because code that has since been deleted may have
+    // changed their values.
     for (const used of this.dependenciesOf(cell)) {
       if (used.needs === 'nothing' && used !== this.running) this.sent.delete(used);
     }
@@ -118,7 +127,8 @@ export class Session {
       const text = `${Math.floor((Date.now() - startedMs) / 1_000)} s`;
       target.showBusy(this.progress.text ? this.progress : { text });
     }, PROGRESS_EVERY_MS);
-    // A cell that's edited further up takes over, so that Stop is where the reader is.
+    // If the reader edits a cell further up, it becomes the target, so that Stop appears where they
+    // are.
     while (this.firstWanted() === target) {
       const next = this.cells.find((cell) => this.isDue(cell, target));
       if (next) await this.execute(next, target);
@@ -151,13 +161,16 @@ export class Session {
     this.progress = { text: '' };
 
     if (result.stopped) return this.afterStop(target, result);
-    // It has been edited meanwhile.
+    // A cell that was edited while it ran is no longer in `sent`, and its result is outdated.
     if (!this.sent.has(cell) || importsOnly) return;
     if (cell.question) this.showCheck(cell, cell.question, result);
     else cell.show(result);
   }
 
-  /** With a reason, nothing runs by itself until the next change. */
+  /**
+   * If the stop has a reason to show, all waiting cells are cancelled until the next change or
+   * click.
+   */
   private afterStop(target: Cell, result: RunResult): void {
     this.sent.clear();
     if (!result.error) return;
@@ -200,7 +213,10 @@ export class Session {
   }
 }
 
-/** PostgreSQL is fetched only for a cell that needs it. */
+/**
+ * Returns how much of a cell has to run for the target. Only its imports run if it needs a server
+ * that the target doesn't, so that PostgreSQL isn't downloaded unnecessarily.
+ */
 function extentOf({ needs }: Cell, target: Cell): Extent {
   return needs === 'nothing' || needs === target.needs ? 'all' : 'imports';
 }

@@ -1,15 +1,18 @@
-// Takes the place of `real/importer/host.ts`. Pods are tasks that wait, not processes that are frozen.
+// Replaces `real/importer/host.ts` on a page, where a pod is an async task instead of a process.
 import type { Host } from '../../../real/importer/host';
 import { startPodTask } from '../../../real/importer/pod-task';
 import { openDatabase, startPostgres } from './postgres';
 
-/** In base64, by path. The bundler fills it in. */
+/** The contents of the importer's files in base64, by path. The bundler defines this constant. */
 declare const IMPORTER_FILES: Record<string, string | undefined>;
 
 export const host: Host = {
   readFile(path) {
     const content = IMPORTER_FILES[path];
-    if (content === undefined) throw new Error(`${path} was missing when these pages were built.`);
+    if (content === undefined)
+      throw new Error(
+        `${path} was missing when these pages were built. Restore it, and run \`npm run site\` again.`,
+      );
     return Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0));
   },
 

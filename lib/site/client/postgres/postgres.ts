@@ -1,4 +1,5 @@
-// Takes the place of `real/servers/postgres.ts`. Each database is a schema of the one that PGlite has.
+// Replaces `real/servers/postgres.ts` on a page. It uses PGlite, which is PostgreSQL compiled to
+// WebAssembly. PGlite has one database and one connection, so each of our databases is a schema.
 import type { Database, Row } from '../../../real/servers/database';
 import type { PGlite } from '@electric-sql/pglite';
 import type { WorkerMessage } from '../worker/messages';
@@ -16,6 +17,7 @@ const ONE_CONNECTION =
 let schemas = 0;
 let queue: Promise<unknown> = Promise.resolve();
 
+/** Returns a new, empty database. The first call downloads and starts PGlite. */
 export async function startPostgres(): Promise<Database> {
   const schema = `database_${++schemas}`;
   const db = openDatabase({ schema, role: 'postgres' });
@@ -23,11 +25,12 @@ export async function startPostgres(): Promise<Database> {
   return db;
 }
 
+/** Returns a database whose queries run with the given schema and role. */
 export function openDatabase(login: Login): Database {
   return {
     url: `pglite:${login.schema}`,
     query(sql, values = []) {
-      // Nothing may come between a login and its statement.
+      // Queries are queued, because no other query may run between setting the role and using it.
       const rows = queue.then(() => queryAs(login, sql, values));
       queue = rows.catch(() => {});
       return rows;
@@ -47,25 +50,25 @@ async function queryAs(login: Login, sql: string, values: readonly unknown[]): P
     if (pg.isInTransaction()) throw new Error(ONE_CONNECTION);
     return result?.rows ?? [];
   } catch (error) {
-    await pg.exec('ROLLBACK'); // or every other login would be inside this transaction
+    // Without a rollback, every later query on the shared connection would be inside this
+    // transaction.
+    await pg.exec('ROLLBACK');
     throw error;
   }
 }
 
-// PostgreSQL compiled to WebAssembly: one database with one connection, in the worker of the cells.
-
 export interface PGliteFiles {
   directory: string;
-  /** Of all files, compressed. */
+  /** The total size of the compressed files. */
   bytes: number;
 }
 
-/** The bundler fills it in. */
+/** The bundler defines this constant. */
 declare const PGLITE_FILES: PGliteFiles;
 
 let started: Promise<PGlite> | undefined;
 
-/** Downloads and starts it at the first call. */
+/** Returns the instance of PGlite, which the first call downloads and starts. */
 function pglite(): Promise<PGlite> {
   started ??= start()
     .catch((cause: unknown) => {
@@ -103,7 +106,7 @@ async function start(): Promise<PGlite> {
 
 async function download(name: string, count: (bytes: number) => void): Promise<ArrayBuffer> {
   const { ok, status, body } = await fetch(`${PGLITE_FILES.directory}/${name}.bin`);
-  if (!ok || !body) throw new Error(`${name}: HTTP ${status}`);
+  if (!ok || !body) throw new Error(`The download of ${name} failed with HTTP status ${status}.`);
   const counter = new TransformStream<BufferSource, BufferSource>({
     transform(chunk, controller) {
       count(chunk.byteLength);

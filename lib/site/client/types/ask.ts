@@ -3,7 +3,10 @@ import type { Answers, CellInPage, TypeRequest } from './messages';
 
 let started: { worker: Worker; failure: Promise<undefined> } | undefined;
 
-/** Asks TypeScript about a cell. There's no answer if it can't be loaded: cells still run then. */
+/**
+ * Asks TypeScript about a cell. It resolves with undefined if TypeScript can't be loaded, so that
+ * cells can still run.
+ */
 export function askTypeScript<Question extends keyof Answers>(
   question: Question,
   cell: CellInPage,
@@ -18,7 +21,7 @@ export function askTypeScript<Question extends keyof Answers>(
   return Promise.race([answer, failure]).finally(() => port1.close());
 }
 
-/** The cell's type errors, worded as in the kernel, or an empty text. */
+/** Returns the cell's first type errors, worded as in the kernel, or '' if there are none. */
 export async function typeErrors(cell: CellInPage): Promise<string> {
   const problems = (await askTypeScript('problems', cell)) ?? [];
   return problems

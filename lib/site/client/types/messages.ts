@@ -1,6 +1,6 @@
-// Between a page and the worker that runs TypeScript.
+// The messages between a page and the worker that runs TypeScript's language service.
 
-/** A cell among all cells of its page. */
+/** The code of all the cells on a page, and the position of the cell in question. */
 export interface CellInPage {
   sources: string[];
   index: number;

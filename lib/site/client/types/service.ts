@@ -11,9 +11,12 @@ const OPTIONS: ts.CompilerOptions = {
   types: [],
 };
 
-/** Modules and globals that only a page lacks. Running the cell explains that better. */
+/**
+ * The errors about modules and globals that only Node has. Running the cell gives a clearer
+ * message.
+ */
 const MISSING_ON_PAGES = [2307, 2580, 2591, 2882];
-/** The kernel allows it too. */
+/** An implicit `any` isn't reported, because the kernel allows it too. */
 const isImplicitAny = (code: number) => code >= 7005 && code <= 7057;
 
 /** TypeScript's language service, for the cells of a page. */
@@ -21,7 +24,9 @@ export class TypeService {
   private readonly service: ts.LanguageService;
   private readonly cells = new Map<string, string>();
 
-  /** @param declarations texts by path. Those in `/node/` are always loaded. */
+  /**
+   * @param declarations the declaration files by path, of which those in `/node/` are always loaded
+   */
   constructor(declarations: Record<string, string>) {
     const read = (file: string): string | undefined => this.cells.get(file) ?? declarations[file];
     const ambient = Object.keys(declarations).filter((file) => file.startsWith('/node/'));
@@ -37,6 +42,7 @@ export class TypeService {
     });
   }
 
+  /** Returns the cell's first syntax error, or all of its type errors if the syntax is valid. */
   problems(cell: CellInPage): Problem[] {
     const { file, offset } = this.open(cell);
     const source = cell.sources[cell.index];
@@ -56,6 +62,7 @@ export class TypeService {
     });
   }
 
+  /** Returns the completions for a position in the cell. */
   completions(cell: CellInPage, position: number): Answers['completions'] {
     const { file, offset } = this.open(cell);
     const entries = this.service.getCompletionsAtPosition(file, offset + position, {})?.entries;
@@ -70,6 +77,7 @@ export class TypeService {
     return { options, span: replaced && spanOf(replaced, offset) };
   }
 
+  /** Returns the signature and documentation of the name at a position, if there is a name. */
   help(cell: CellInPage, position: number): Answers['help'] {
     const { file, offset } = this.open(cell);
     const info = this.service.getQuickInfoAtPosition(file, offset + position);
@@ -99,9 +107,9 @@ function spanOf({ start, length }: ts.TextSpan, offset: number): Span {
 }
 
 /**
- * A first line for each cell that makes it a module: it imports the names of earlier cells, and
- * exports its own. So a cell may declare a name again, as in the kernel, and an open bracket spoils
- * no other cell.
+ * Returns a first line for each cell, which imports the names of earlier cells and exports the
+ * cell's own. Because each cell is then a module, it may declare a name again, as in the kernel,
+ * and an unclosed bracket can't affect another cell.
  */
 function headersOf(sources: string[]): string[] {
   const imports = new Map<string, string>();

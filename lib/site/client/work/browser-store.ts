@@ -1,7 +1,7 @@
 import { root } from '../site';
 import { Store } from './store';
 
-/** All that the reader has done on this site. */
+/** Holds the reader's drafts, verdicts and progress for this site. */
 export const store = new Store(() => localStorage, `lease-lab ${root.pathname}`);
 
 addEventListener('storage', () => store.notify());

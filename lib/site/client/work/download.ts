@@ -21,7 +21,9 @@ async function downloadNotebook(notebook: string): Promise<void> {
   save(path.split('/').at(-1)!, text);
 }
 
-/** All exercises and whatever else was changed, laid out like the course, for `npm run grade`. */
+/**
+ * Downloads a zip of all exercises and edited lessons, in the layout that `npm run grade` reads.
+ */
 async function downloadAll(): Promise<void> {
   const { exercises } = await loadCourse().catch(() => ({ exercises: [] }));
   const edited = store.keysAfter(DRAFTS).map((key) => key.split(':')[0]);
@@ -37,7 +39,10 @@ async function downloadAll(): Promise<void> {
   save('lease-lab-work.zip', zip as Uint8Array<ArrayBuffer>);
 }
 
-/** Without the course's notebook, as when offline, the reader still gets what they typed. */
+/**
+ * Returns a notebook with the reader's edits. If the notebook can't be loaded, for example when
+ * offline, it returns a text file with only the edits.
+ */
 async function fileOf(notebook: string): Promise<[path: string, text: string]> {
   const drafts = savedDrafts(store, notebook);
   const path = `${notebook}.ipynb`;

@@ -1,10 +1,10 @@
-// What the reader has typed. Each cell has a key of its own, so tabs don't overwrite each other.
+// Saves what the reader has typed. Each cell has its own key, so tabs don't overwrite each other.
 import { hash } from './hash';
 import type { Store } from './store';
 import releasedCells from './released-cells.json';
 
 export interface SavedDraft {
-  /** Missing while the cell has the course's text. */
+  /** This is missing while the cell has the course's text. */
   text?: string;
   /** The hash of the course's text from which `text` was made. */
   base?: string;
@@ -13,15 +13,18 @@ export interface SavedDraft {
 }
 
 export const DRAFTS = 'draft:';
+/** Returns the key under which a cell's draft is stored. */
 export const draftKey = (notebook: string, cell: string): string => `${DRAFTS}${notebook}:${cell}`;
 
-/** A notebook's drafts, by cell id. */
+/** Returns a notebook's drafts, by cell id. */
 export function savedDrafts(store: Store, notebook: string): Map<string, SavedDraft> {
   const ids = store.keysAfter(draftKey(notebook, ''));
   return new Map(ids.map((id) => [id, store.get<SavedDraft>(draftKey(notebook, id)) ?? {}]));
 }
 
-/** The text of one cell. Only typing over a text, or `discard`, gets rid of it. */
+/**
+ * The reader's text for one cell. A text is only lost if they type over it, or through `discard`.
+ */
 export class Draft {
   constructor(
     private readonly store: Store,
@@ -41,18 +44,23 @@ export class Draft {
     return this.text !== this.original;
   }
 
-  /** The course has changed this cell since the reader did. */
+  /** Whether the course has changed this cell since the reader edited it. */
   get isOutdated(): boolean {
     return this.isEdited && this.saved.base !== hash(this.original);
   }
 
-  /** @param before what the reader saw. If that isn't what's saved, another tab has written. */
+  /**
+   * Saves an edit. If `before`, the text that the reader saw, isn't the saved text, then another
+   * tab has written in the meantime, and its text is kept as an earlier version.
+   *
+   * @param before what the reader saw. If that isn't what's saved, another tab has written.
+   */
   type(text: string, before: string): void {
     if (before === this.text) this.save(text, this.earlier);
     else this.replace(text);
   }
 
-  /** Keeps the present text as an earlier one. */
+  /** Saves a new text, and keeps the current text as an earlier version. */
   replace(text: string): void {
     const earlier = [...this.earlier.filter((each) => each !== this.text), this.text];
     this.save(
@@ -61,6 +69,7 @@ export class Draft {
     );
   }
 
+  /** Deletes an earlier version permanently. */
   discard(earlierText: string): void {
     this.save(
       this.text,
@@ -68,6 +77,7 @@ export class Draft {
     );
   }
 
+  /** Keeps the reader's text, and stops reporting that the course's text has changed. */
   acknowledgeUpdate(): void {
     this.store.set(this.key, { ...this.saved, base: hash(this.original) });
   }
@@ -83,18 +93,22 @@ export class Draft {
   }
 }
 
-// The pages of commit 11eaa0b kept one record for each address, from cell id to text. They hid a
-// cell's imports, so its text lacks them.
-
-/** By notebook and cell id: the hash of the cell's text in that commit, and the hidden imports. */
+/**
+ * By notebook and cell id: the hash of the cell's text in release 0.1.0, and its hidden imports.
+ */
 const RELEASED: Record<string, Record<string, string[]> | undefined> = releasedCells;
 
+/**
+ * Converts the drafts of release 0.1.0, which kept one record for each page, from cell id to text.
+ * Its pages hid a cell's imports, so they are added back to the text.
+ */
 export function migrateDrafts(store: Store): void {
   const addresses = store
     .keysAfter('')
     .filter((key) => /^(notebooks|exercises|solutions)\//.test(key));
   for (const address of addresses) {
-    const notebook = address.replace(/\.html$/, ''); // some hosts leave it out
+    // Some hosts serve a page without its extension, so the key may lack it.
+    const notebook = address.replace(/\.html$/, '');
     for (const [id, typed] of Object.entries(store.get(address) ?? {})) {
       const [base, imports = ''] = RELEASED[notebook]?.[id] ?? [];
       add(store, draftKey(notebook, id), imports + typed, base);

@@ -1,16 +1,17 @@
-// The editor's parser is small, and also reads code that's half typed.
+// Finds the cells on which a check depends. It uses the editor's parser, which is small and can
+// read half-typed code.
 import { parser } from '@lezer/javascript';
 import memoize from 'lodash/memoize';
 import { hash } from './hash';
 
-/** A hash of the cells that a check depends on. */
+/** Returns a hash of the cells that a check depends on. */
 export function fingerprintOf(check: number, sources: string[]): string {
   return hash(JSON.stringify(dependenciesOf(check, sources).map((index) => sources[index])));
 }
 
 /**
- * The positions of a check and of the cells that declare or change a name that it uses, and so on.
- * A cell too many only costs another check.
+ * Returns the positions of a check and of all the cells that declare or change a name that it uses,
+ * directly or indirectly. It errs towards including a cell, which only costs an extra check.
  *
  * @param check the check's position. A cell below it counts if it declares or changes a name again.
  */
@@ -48,7 +49,7 @@ const namesIn = memoize((source: string) => {
       if (/^(Variable|Type)Name$/.test(kind) || isIn('Property')) read.push(text);
       if (depth > 0) return;
       if (/^(Variable|Type)Definition$/.test(kind) || isIn('PatternProperty')) written.push(text);
-      // Such as `list.push(…)`
+      // A statement such as `list.push(…)` may change the variable that it begins with.
       if (kind === 'ExpressionStatement') written.push(...(/^[\w$]+(?=[.[])/.exec(text) ?? []));
     },
     leave({ name: kind }) {
@@ -58,7 +59,10 @@ const namesIn = memoize((source: string) => {
   return { read, written: written.filter((name) => !GLOBALS.includes(name)) };
 });
 
-/** An assignment may go through an alias, so it counts for all values that are used outside functions. */
+/**
+ * Returns the names whose values a cell may change. An assignment may go through an alias, so if
+ * the cell has one, every name that it uses outside functions counts.
+ */
 function mutatedBy(source: string): string[] {
   const values: string[] = [];
   let assigns = false;

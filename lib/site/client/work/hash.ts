@@ -1,4 +1,7 @@
-/** FNV-1a, to notice that a text has changed. Saved work holds its values, so it must stay as it is. */
+/**
+ * Returns the FNV-1a hash of a text. Saved work contains these hashes, so the algorithm must not
+ * change.
+ */
 export function hash(text: string): string {
   let sum = 0x811c9dc5;
   for (let i = 0; i < text.length; i += 1) sum = Math.imul(sum ^ text.charCodeAt(i), 0x01000193);

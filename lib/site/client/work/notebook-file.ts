@@ -4,11 +4,11 @@ export interface NotebookFile {
   cells: { id?: string; cell_type: string; source: string | string[]; metadata: object }[];
 }
 
-/** For a cell of an editor that writes no ids. */
+/** Returns a cell's id, or one made from its position if the notebook's editor wrote no ids. */
 export const idOf = (cell: { id?: unknown }, index: number): string =>
   String(cell.id ?? `cell-${index}`);
 
-/** The notebook with the reader's texts, as JupyterLab would save it. */
+/** Returns the JSON of a notebook with the reader's edits, as JupyterLab would save it. */
 export function withDrafts(notebook: NotebookFile, drafts: Map<string, SavedDraft>): string {
   const ids = notebook.cells.map(idOf);
   const cells = notebook.cells.map((cell, index) => {
@@ -17,7 +17,7 @@ export function withDrafts(notebook: NotebookFile, drafts: Map<string, SavedDraf
     const notRun = cell.cell_type === 'code' ? { outputs: [], execution_count: null } : {};
     return { ...cell, ...notRun, source: linesOf(text) };
   });
-  // Raw cells don't run, so these texts earn no points here either.
+  // Edits to cells that no longer exist become raw cells, which don't run and so earn no points.
   for (const [id, { text }] of drafts) {
     if (text && !ids.includes(id)) {
       cells.push({ cell_type: 'raw', id, metadata: {}, source: linesOf(text) });

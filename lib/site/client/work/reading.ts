@@ -1,4 +1,4 @@
-// Which lessons have been read to their end, and where the reader left off.
+// Records which lessons have been read to the end, and where the reader left off.
 import { find, findAll } from '../site';
 import { store } from './browser-store';
 
@@ -8,9 +8,12 @@ interface Bookmark {
   anchor: string;
 }
 
+/** Returns the page and heading at which the reader left off, or {} if there is none. */
 export const bookmark = (): Partial<Bookmark> => store.get<Bookmark>('bookmark') ?? {};
+/** Returns whether the reader has reached the end of a notebook's page. */
 export const hasRead = (notebook: string): boolean => Boolean(store.get(`read:${notebook}`));
 
+/** Moves the bookmark as the reader scrolls, and marks the page as read when its end is visible. */
 export function trackReading(notebook: string): void {
   const headings = findAll('main h2[id]');
   const setBookmark = () => {

@@ -20,6 +20,7 @@ export class Store {
     private readonly prefix: string,
   ) {}
 
+  /** Returns the value of a key, or undefined if it is missing or can't be read. */
   get<Value extends object>(key: string): Partial<Value> | undefined {
     try {
       const text = this.unsaved.has(key)
@@ -32,19 +33,20 @@ export class Store {
     }
   }
 
+  /** Saves a value, or removes the key if the value is undefined, and then calls the listeners. */
   set(key: string, value: object | undefined): void {
     this.unsaved.set(key, value ? JSON.stringify(value) : null);
     for (const [each, text] of this.unsaved) {
       try {
         this.save(each, text);
       } catch {
-        // `hasUnsaved` tells.
+        // The value stays in `unsaved`, so `hasUnsaved` reports it and the next write tries again.
       }
     }
     this.notify();
   }
 
-  /** The keys that begin with `start`, without it. */
+  /** Returns the keys that begin with `start`, sorted and without that prefix. */
   keysAfter(start: string): string[] {
     const keys = new Set([...this.savedKeys(), ...this.unsaved.keys()]);
     return [...keys]
@@ -53,6 +55,7 @@ export class Store {
       .sort();
   }
 
+  /** Returns whether a key that begins with `start` has a value that only exists in memory. */
   hasUnsaved(start: string): boolean {
     return [...this.unsaved].some(([key, text]) => key.startsWith(start) && text !== null);
   }
@@ -63,6 +66,7 @@ export class Store {
     listener();
   }
 
+  /** Calls the listeners, for example after another tab has changed the storage. */
   notify(): void {
     for (const listener of this.listeners) listener();
   }

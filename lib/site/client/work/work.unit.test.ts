@@ -82,7 +82,7 @@ test('an emptied cell stays empty, and a damaged record counts as none', () => {
   }
 });
 
-test('a draft of any cell of commit 11eaa0b gets back the imports that its page hid', () => {
+test('a draft of any cell of release 0.1.0 gets back the imports that its page hid', () => {
   let withImports = 0;
   for (const file of releasedFiles().filter((each) => !each.startsWith('solutions'))) {
     const name = file.replace('.ipynb', '');

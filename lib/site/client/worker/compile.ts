@@ -8,13 +8,17 @@ import { type DeclaredName, declareCall, declaredNames, named } from '../../../k
 type Statement = Program['body'][number];
 
 export interface ParsedCell {
-  /** Without types. Lines are where they were. */
+  /** The cell's code without its types, and with its line numbers unchanged. */
   code: string;
   program: Program;
   tokens: Token[];
 }
 
-/** @returns the body of a strict async function, which `run-cell.ts` completes. */
+/**
+ * Compiles a cell to the body of a strict async function, which `run-cell.ts` completes.
+ *
+ * @returns JavaScript that has the same line numbers as the cell
+ */
 export function compileCell(source: string): string {
   const { code, program, tokens } = parseCell(source);
   const text = new MagicString(code);
@@ -45,7 +49,11 @@ export function compileCell(source: string): string {
   return declareCall(program.body.flatMap(namesOf)) + text.toString();
 }
 
-/** @throws SyntaxError with the line in its message */
+/**
+ * Removes a cell's types, and returns the remaining code with its syntax tree and tokens.
+ *
+ * @throws SyntaxError with the line in its message
+ */
 export function parseCell(source: string): ParsedCell {
   try {
     const { code } = transform(source, {
@@ -70,15 +78,17 @@ export function parseCell(source: string): ParsedCell {
   }
 }
 
+/** Returns the names that a statement declares or imports. */
 export function namesOf(statement: Statement): DeclaredName[] {
   if (statement.type !== 'ImportDeclaration') return declaredNames(statement);
   return statement.specifiers.map(({ local }) => named(local.name, 'const'));
 }
 
+/** Returns a program's import declarations. */
 export const importsOf = ({ body }: Program): ImportDeclaration[] =>
   body.filter((statement) => statement.type === 'ImportDeclaration');
 
-/** The name under which the module exports it, or `*`. */
+/** Returns the name under which the module exports an imported value, or `*` for a namespace. */
 export function importedName(specifier: ImportDeclaration['specifiers'][number]): string {
   if (specifier.type === 'ImportNamespaceSpecifier') return '*';
   if (specifier.type === 'ImportDefaultSpecifier') return 'default';
@@ -86,7 +96,10 @@ export function importedName(specifier: ImportDeclaration['specifiers'][number])
   return imported.type === 'Identifier' ? imported.name : String(imported.value);
 }
 
-/** `import a, { b as c } from 'm'` as `const { "default": a, "b": c } = await $import('m');` */
+/**
+ * Rewrites `import a, { b as c } from 'm'` as `const { "default": a, "b": c } = await
+ * $import('m');`.
+ */
 function importCall({ specifiers, source }: ImportDeclaration): string {
   const parts = specifiers.map((each) => {
     const name = importedName(each);

@@ -4,7 +4,7 @@ import { inspect } from 'node-inspect-extracted';
 /** A line of a stack in Firefox and Safari: the function, which may have no name, and its location. */
 const FRAME = /^(.*?)@(.*)$/gm;
 
-/** The error, and the line of this cell that led to it. */
+/** Returns the text for an error, with the line that caused it in the cell at `index`. */
 export function describeError(error: unknown, index: number): string {
   if (!(error instanceof Error)) return `Thrown: ${inspect(error, { customInspect: false })}`;
   if (error instanceof SyntaxError && error.message.startsWith('line ')) return error.message;

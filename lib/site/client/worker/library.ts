@@ -1,6 +1,7 @@
-// What `'../lib'` is on a page. The bundler puts `../postgres/` in place of the real server.
+// A cell gets this module when it imports `'../lib'` on a page. The bundler replaces the real
+// PostgreSQL server with the modules in `../postgres/`.
 
-/** @public The browser's own lacks exercise 4. */
+/** @public This replaces the `check` of `browser.ts`, which lacks exercise 4. */
 export { check } from '../../../grade/questions';
 export * from '../../../browser';
 export * from '../../../real/importer';

@@ -1,11 +1,11 @@
-// Between a page and the worker that runs its cells.
+// The messages between a page and the worker that runs its cells.
 import type { Verdict } from '../../../grade/checks/question';
 
 export interface RunRequest {
   /** The cell's position. It sees the names of the cells before it. */
   index: number;
   source: string;
-  /** For a cell that's skipped: later cells still need what it imports. */
+  /** Runs only the imports of a skipped cell, because later cells may still need them. */
   importsOnly?: boolean;
 }
 

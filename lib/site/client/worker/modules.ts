@@ -1,7 +1,7 @@
 import * as library from './library';
 import { tslab } from './output';
 
-/** The library's names that a page lacks. The bundler fills it in. */
+/** The library's exports that don't work on a page. The bundler defines this constant. */
 declare const SERVER_ONLY_NAMES: string[];
 
 const HOW = 'Run this cell in JupyterLab instead, which you can open with `npm start`.';
@@ -19,8 +19,10 @@ const MODULES: Record<string, () => object | Promise<object>> = {
   }),
 };
 
+/** Returns whether a cell can import this module on a page. */
 export const hasModule = (name: string): boolean => Object.hasOwn(MODULES, bare(name));
 
+/** Returns a module's exports, or throws an error that points to JupyterLab if a page lacks it. */
 export async function importModule(name: string): Promise<object> {
   if (!hasModule(name)) throw new Error(`A page can't load '${name}'. ${HOW}`);
   const module = await MODULES[bare(name)]();

@@ -4,28 +4,33 @@ import { format, inspect } from 'node-inspect-extracted';
 import { type Bundle, drawOutputs } from '../draw/output';
 import type { WorkerMessage } from './messages';
 
-/** Or a loop that prints for ever would fill the memory before anybody can press Stop. */
+/**
+ * Without this limit, a loop that prints would fill the memory before the reader can press Stop.
+ */
 const MAX_PRINTED = 1_000_000;
 const REPORT_EVERY_MS = 200;
 
 let outputs: (string | Bundle)[] = [];
 let printed = 0;
 let reportedAtMs = -Infinity;
-/** `race` replaces the clock while it runs. */
+/** This keeps the real clock, because `race` replaces `performance.now` during a search. */
 const now = performance.now.bind(performance);
 
+/** Discards all the output that has been collected. */
 export function clearOutput(): void {
   outputs = [];
   reportedAtMs = -Infinity;
   printed = 0;
 }
 
+/** Returns the HTML for the output that has been collected. */
 export function outputAsHtml(): Promise<string> {
   return drawOutputs(
     outputs.map((each) => (typeof each === 'string' ? { 'text/plain': each } : each)),
   );
 }
 
+/** Redirects `console` to the cell's output, and progress reports to the page. */
 export function captureConsole(): void {
   for (const method of ['log', 'info', 'debug', 'warn', 'error', 'table'] as const) {
     console[method] = (...values: unknown[]) => print(`${format(...values)}\n`);
@@ -35,6 +40,7 @@ export function captureConsole(): void {
   Reflect.set(globalThis, Symbol.for('Jupyter.progress'), reportLine);
 }
 
+/** Adds a cell's result to its output, as a picture if it has one, and otherwise as text. */
 export async function display(value: unknown): Promise<void> {
   const method: unknown = Object(value)[Symbol.for('Jupyter.display')];
   if (typeof method === 'function') outputs.push(await method.call(value));
@@ -67,7 +73,9 @@ async function inspectPromise(promise: Promise<unknown>): Promise<string> {
   return `Promise { ${state} }`;
 }
 
-/** The output appears when the cell ends. Until then, its latest line stands beside Stop. */
+/**
+ * Shows a line next to the Stop button, because the output itself only appears when the cell ends.
+ */
 function reportLine(text: string): void {
   if (now() - reportedAtMs < REPORT_EVERY_MS) return;
   reportedAtMs = now();

@@ -10,8 +10,10 @@ const declarations: Declarations[] = [];
 /** The scope around all cells. */
 const scope: Record<string, unknown> = Object.create(null);
 
+/** Runs a cell with the names of the cells above it in scope, and displays its result. */
 export async function runCell({ index, source, importsOnly }: RunRequest): Promise<void> {
-  // As in a run from the top. Otherwise an answer that has been deleted would still pass.
+  // The cell only sees what the cells above it declare now. Otherwise, a deleted answer would still
+  // pass.
   declarations[index] = {};
   fillScope(declarations.slice(0, index));
 
@@ -22,7 +24,7 @@ export async function runCell({ index, source, importsOnly }: RunRequest): Promi
     $declare: (declared: Declarations) => (declarations[index] = declared),
     $result: (value: unknown) => (result = value),
   };
-  // Errors name no line rather than a wrong one.
+  // Rewritten code has different line numbers, so it gets a name that `describeError` ignores.
   const url = runnable === source ? `cell-${index}` : 'rewritten-cell';
   const code =
     `(({ ${Object.keys(helpers)} }, $scope) => { with ($scope) return async () => { 'use strict'; ` +
@@ -53,8 +55,8 @@ function availableImports(source: string): string {
 }
 
 /**
- * Sucrase drops a namespace without a word, so TypeScript itself compiles the rare cell that has
- * one. That moves its lines. Any other cell is returned as it is.
+ * Compiles a cell that has a namespace with TypeScript itself, because Sucrase silently drops
+ * namespaces. This changes the line numbers. Any other cell is returned unchanged.
  */
 async function withoutNamespaces(source: string): Promise<string> {
   if (!/\bnamespace\s+[^\s{]+\s*\{/.test(source)) return source;
