@@ -28,6 +28,7 @@ export class ChangedCopies {
   /** The best use that any run has made of a changed result, for each method. */
   readonly #uses = new Map<string, number>();
 
+  /** Remembers the parts of a method's result that are copies of shared class instances. */
   watch({ method, client, target, result, copied }: Result): void {
     const shared = partsOf(target);
     // A copy has the same shape as its original, so their parts are listed in the same order.
@@ -39,6 +40,7 @@ export class ChangedCopies {
     }
   }
 
+  /** Records that a client has made another request, perhaps after changing one of its copies. */
   noteRequest(client: object): void {
     for (const copy of this.#copies) {
       if (copy.client !== client || copy.use !== 'no request') continue;
@@ -46,20 +48,24 @@ export class ChangedCopies {
     }
   }
 
+  /** Records that a value was sent back as part of an argument, if it is one of the copies. */
   noteArgument(part: unknown): void {
     for (const copy of this.#copies) if (copy.value === part) copy.use = 'passed back';
   }
 
+  /** Records what became of the copies that were changed during the run. */
   afterRun(): void {
     for (const { method, use } of this.#copies.filter(hasChanged)) {
       this.#uses.set(method, Math.max(this.#uses.get(method) ?? 0, USES.indexOf(use)));
     }
   }
 
+  /** Discards the copies of the previous run. */
   forget(): void {
     this.#copies = [];
   }
 
+  /** Returns a gap or a warning for each method whose result was changed and never sent back. */
   findings(): { gaps: string[]; warnings: string[] } {
     const describe = (use: Copy['use']): string[] =>
       [...this.#uses]

@@ -30,7 +30,7 @@ export class Client implements Actor, Mover {
   returned: unknown;
   hasCrashed = false;
   skewMs = 0;
-  /** The oldest first. */
+  /** The requests that the client is waiting for, oldest first. */
   calls: Call[] = [];
   delayed: Call[] = [];
   readonly timers: Timers = new Timers(this);
@@ -43,7 +43,7 @@ export class Client implements Actor, Mover {
   readonly #random: () => number;
   readonly #tokenRandom: () => number;
 
-  /** @param histories keeping them takes time, so most runs have none */
+  /** @param histories is missing in most runs, because keeping histories takes time */
   constructor(
     readonly name: string,
     private readonly environment: Environment,
@@ -56,7 +56,7 @@ export class Client implements Actor, Mover {
     this.note(name);
   }
 
-  /** Like a process, it lives on after its function has returned while it has something to do. */
+  /** Like a process, a client outlives its function while it has a request or a timer left. */
   get isAlive(): boolean {
     if (this.hasCrashed) return false;
     return this.state === 'running' || this.calls.length > 0 || this.timers.hasRef;
@@ -109,16 +109,19 @@ export class Client implements Actor, Mover {
     return this.#turn(event, () => call.request.deliver(reply));
   }
 
+  /** Runs a timer's callback, up to the client's next request or timer. */
   fire(timer: Timer): Promise<void> {
     return this.#turn('timer', () => timer.fire());
   }
 
+  /** Stops the client permanently, and closes its sessions. */
   crash(): Promise<void> {
     this.hasCrashed = true;
     for (const call of this.calls) call.fault = 'reply lost';
     return this.dropSessions();
   }
 
+  /** Closes the client's sessions on all servers, as a broken connection would. */
   async dropSessions(): Promise<void> {
     this.note('disconnect');
     for (const { sessions } of this.accesses) await sessions?.drop();
@@ -136,29 +139,38 @@ export class Client implements Actor, Mover {
     this.escape('waits for something that is neither a request nor a timer');
   }
 
+  /** Returns the simulated time, and adds the reading to the client's history. */
   nowMs(): number {
     const { nowMs } = this.environment;
     if (this.histories) this.note(`time ${nowMs}`);
     return nowMs;
   }
 
+  /** Returns the client's next seeded value for `Math.random`. */
   random(): number {
     this.environment.coverage.usesRandom = true;
     return this.#random();
   }
 
+  /** Fills a token with the client's seeded random bytes. */
   fillRandom(bytes: Uint8Array): void {
     for (const index of bytes.keys()) bytes[index] = this.#tokenRandom() * 256;
   }
 
+  /**
+   * Ends the search because the client did something that can't be scheduled, and returns the
+   * error.
+   */
   escape(what: string): Error {
     return this.environment.refuse(describeEscapeOfClient(this.name, what));
   }
 
+  /** Adds a warning to the result. */
   warn(sentence: string): void {
     this.environment.warn(sentence);
   }
 
+  /** Fails the run with an error that the client didn't catch, unless it is an injected fault. */
   fail(error: unknown): void {
     if (!isInjected(error)) this.onFailure({ kind: 'threw', client: this.name, error });
   }
@@ -178,14 +190,14 @@ export class Client implements Actor, Mover {
   #reaction(newCalls: Call[]): Reaction {
     const requests = newCalls.map(({ request }) => request);
     const { next } = this.timers;
-    const deeds = [
+    const actions = [
       requests.length > 0 ? `sent ${requests.map(({ command }) => command).join(', ')}` : '',
       next ? `had a timer set for ${formatNumber(next.dueAtMs - START_MS)} ms` : '',
       this.state === 'running' ? '' : this.state,
     ];
     const described = requests.map((request) => request.describe()).join(', ');
     return {
-      summary: listOf(deeds.filter(Boolean)) || 'kept waiting',
+      summary: listOf(actions.filter(Boolean)) || 'kept waiting',
       requests: described,
       details: described + requests.map((request) => request.fingerprint?.()).join(),
     };

@@ -14,7 +14,7 @@ export class Coverage {
   readonly histories = new Histories();
   usesRandom = false;
 
-  /** The most of each kind that one run had. */
+  /** The most faults of each kind that one run had. */
   readonly #faults: RaceFaults = {};
   readonly #activeClients = new Set<string>();
   readonly #succeeded = new Set<string>();
@@ -22,13 +22,18 @@ export class Coverage {
   readonly #errors = new Map<string, unknown>();
   #difference?: string;
 
+  /** Records that a client's command got a reply, and whether the reply was an error. */
   addReply(client: string, command: string, reply: Reply): void {
     this.#activeClients.add(client);
     if ('value' in reply) this.#succeeded.add(command);
     else if (!isInjected(reply.error)) this.#errors.set(command, reply.error);
   }
 
-  /** @param spent a run's faults so far, the newest last */
+  /**
+   * Records a fault, if its run now has more of that kind than any earlier run.
+   *
+   * @param spent a run's faults so far, the newest last
+   */
   addFault(kind: keyof RaceFaults, spent: Move<Mover>[]): void {
     const faults = this.#faults;
     const ofKind = spent.filter(({ spends }) => spends === kind);
@@ -50,13 +55,17 @@ export class Coverage {
       'some state survives the reset, which can hide a race.';
   }
 
-  /** @param hasFailed the search found a failure, so there is no pass to cast doubt on */
+  /**
+   * Returns the faults that were injected, with the gaps and warnings for the result.
+   *
+   * @param hasFailed the search found a failure, so there is no pass to cast doubt on
+   */
   summary(
     { clients }: Settings,
     resources: Iterable<OpenResource>,
     hasFailed: boolean,
   ): Pick<RaceResult, 'faults' | 'gaps' | 'warnings'> {
-    // Clients that catch every error pass any test, unless somebody looks.
+    // Clients that catch every error would pass any test, so we report requests that never succeed.
     const gaps = [...this.gaps];
     if (this.#succeeded.size === 0) gaps.push('No request ever succeeded, so nothing was tested.');
     const warnings = Object.keys(clients)

@@ -54,6 +54,7 @@ export class Environment implements Scheduler {
 
   constructor(readonly settings: Settings) {}
 
+  /** Opens the shared resources, one after another. */
   async open(): Promise<void> {
     for (const [name, resource] of Object.entries(this.settings.shared)) {
       this.resources.set(name, await resource.open(this));
@@ -78,16 +79,19 @@ export class Environment implements Scheduler {
     return this.settings.seed * SEEDS_PER_SEARCH + (client?.charCodeAt(0) ?? 0);
   }
 
+  /** Restores the globals, and closes the resources. */
   async close(): Promise<void> {
     await this.host.close();
     this.#globals.restore();
     await Promise.all([...this.resources.values()].map((resource) => resource.close()));
   }
 
+  /** Runs a shared object's code in simulated time, until its promises have nothing left to do. */
   turn(action: () => void): Promise<void> {
     return this.host.turn(this.#sharedObject, action);
   }
 
+  /** Runs a property or a set-up with the simulated clock, and returns its result. */
   async observe<Value>(action: () => Value): Promise<Awaited<Value>> {
     this.throwIfStopped();
     running.actor = this.#observer;
@@ -98,16 +102,19 @@ export class Environment implements Scheduler {
     }
   }
 
+  /** Ends the search with a `RaceError`, and returns that error. */
   refuse(reason: string): Error {
     const error = new RaceError(reason);
     this.stop(error);
     return error;
   }
 
+  /** Records behaviour that the search can't cover, so that the result isn't `ok`. */
   reportGap(gap: string): void {
     this.coverage.gaps.add(gap);
   }
 
+  /** Adds a warning to the result. */
   warn(warning: string): void {
     this.coverage.warnings.add(warning);
   }
@@ -117,6 +124,7 @@ export class Environment implements Scheduler {
     this.#stopped.abort(reason);
   }
 
+  /** Throws the reason for which the search was stopped, if it was. */
   throwIfStopped(): void {
     this.#stopped.signal.throwIfAborted();
   }

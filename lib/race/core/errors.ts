@@ -1,6 +1,9 @@
 import type { RaceResult } from './result';
 
-/** `race` refuses to test something, or `assertNoRace` didn't pass. Only the latter has a `result`. */
+/**
+ * Thrown when `race` refuses to test something, or when `assertNoRace` doesn't pass. Only in the
+ * second case does it have a `result`.
+ */
 export class RaceError extends Error {
   override readonly name = 'RaceError';
   readonly #result?: RaceResult;
@@ -10,7 +13,9 @@ export class RaceError extends Error {
     this.#result = options.result;
   }
 
-  /** A getter, so that test runners print the message and not every step once more. */
+  /**
+   * The result of the search. It is a getter, so that test runners don't print every step again.
+   */
   get result(): RaceResult | undefined {
     return this.#result;
   }

@@ -42,11 +42,16 @@ export function explainEscape(what: string, advice: string): string {
   return `${what}${describeCaller()}${CANNOT_SCHEDULE} ${advice}`;
 }
 
-/** @param what the result of `explainEscape`, or a phrase such as 'waits for something' */
+/**
+ * Returns the error message for a client's escape.
+ *
+ * @param what the result of `explainEscape`, or a phrase such as 'waits for something'
+ */
 export function describeEscapeOfClient(name: string, what: string): string {
   return `${name} ${withAdvice(what)}`;
 }
 
+/** Returns the error message for a shared object's escape. */
 export function describeEscapeOfObject(what: string): string {
   return `A shared object ${withAdvice(what)}`;
 }

@@ -26,6 +26,7 @@ export class FieldInspector implements Inspector {
     if (!(print in target)) Reflect.defineProperty(target, print, { value: () => ({ ...target }) });
   }
 
+  /** Returns the object's fields, and says which of them the step wrote. */
   async afterStep(): Promise<Snapshot> {
     const values = this.#values();
     const fields = Object.fromEntries([...values].map(([name, value]) => [name, format(value)]));
@@ -44,6 +45,7 @@ export class FieldInspector implements Inspector {
     return { fields, written, maybeWritten };
   }
 
+  /** Returns the fields that have been read since the last call, with their values. */
   takeReads(): Read[] {
     const values = this.#values();
     const fields = this.#isCollection ? [CONTENTS] : [...this.#read];

@@ -1,6 +1,8 @@
 const MAX_DEPTH = 3;
 
-/** A value on one line, much as it's written in code. Browsers have no `util.inspect`. */
+/**
+ * Returns a value on one line, much as it is written in code, because browsers lack `util.inspect`.
+ */
 export function formatValue(value: unknown, depth = 0): string {
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'function') return depth === 0 ? 'a function' : 'function';
@@ -17,17 +19,18 @@ export function formatValue(value: unknown, depth = 0): string {
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 
-/** One line of at most `length` characters, with nothing that a terminal would act on. */
+/** Returns a text as one line of at most `length` characters, without control characters. */
 export function shorten(text: string, length: number): string {
   const line = [...text.replace(/[\s\p{Cc}]+/gu, ' ').trim()];
   return line.length <= length ? line.join('') : `${line.slice(0, length - 1).join('')}…`;
 }
 
-/** `1 ordering`, `1,200 orderings` */
+/** Returns a number with its noun, such as `1 ordering` or `1,200 orderings`. */
 export function count(number: number, singular: string, plural = `${singular}s`): string {
   return `${formatNumber(number)} ${number === 1 ? singular : plural}`;
 }
 
+/** Returns a number with commas between the thousands. */
 export function formatNumber(number: number): string {
   return number.toLocaleString('en-GB');
 }

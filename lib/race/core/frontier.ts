@@ -1,9 +1,9 @@
 /** The beginning of an ordering: a node in the tree of all of them. */
 export interface Branch {
-  /** None for the root, which has no move. */
+  /** The root has neither a parent nor a move. */
   parent?: Branch;
   move: string;
-  /** What was on offer when the move was found. */
+  /** The moves that were possible when this move was found, from `describeOffer`. */
   offer: string;
   /** The preemptions and faults from the root to here. */
   cost: number;
@@ -42,6 +42,7 @@ export class Frontier<Item extends { cost: number } = Branch> {
     }
   }
 
+  /** Removes and returns the cheapest branch, or undefined if none is left within the limits. */
   take(): Item | undefined {
     const queue = this.#queues[this.cheapest];
     const branch = queue?.branches[queue.taken];
@@ -50,7 +51,7 @@ export class Frontier<Item extends { cost: number } = Branch> {
   }
 }
 
-/** The nodes from below the root down to the branch. */
+/** Returns the nodes from the root's child down to the branch. */
 export function pathTo<Item extends { parent?: Item }>(branch: Item): Item[] {
   const path: Item[] = [];
   for (let node = branch; node.parent; node = node.parent) path.push(node);

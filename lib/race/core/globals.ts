@@ -18,7 +18,7 @@ export function simulateGlobals(): Patches {
   return patches;
 }
 
-/** A repeatable `Math.random`: a linear congruential generator modulo 2³². */
+/** Returns a repeatable `Math.random`, which is a linear congruential generator modulo 2³². */
 export function seededRandom(seed: number): () => number {
   let state = Math.imul(seed, 0x9e3779b9); // spreads neighbouring seeds
   return () => {

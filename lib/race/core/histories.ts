@@ -6,6 +6,7 @@ import { shorten } from './format';
 export class Ids {
   readonly #ids = new Map<string, number>();
 
+  /** Returns the number of a text, and assigns the next number if the text is new. */
   of(text: string): number {
     let id = this.#ids.get(text);
     if (id === undefined) this.#ids.set(text, (id = this.#ids.size));
@@ -23,6 +24,7 @@ export interface Reaction {
   details: string;
 }
 
+/** Numbers the clients' histories, and remembers how a client first reacted to each of them. */
 export class Histories {
   readonly ids = new Ids();
   /** Describes the first time that a client took a different course after the same history. */
@@ -36,7 +38,11 @@ export class Histories {
     return this.ids.of(`${history} ${event}`);
   }
 
-  /** @param cause covers the client's history, the event that began its turn, and the time */
+  /**
+   * Records a client's reaction, or notes how it differs from the first one to the same cause.
+   *
+   * @param cause covers the client's history, the event that began its turn, and the time
+   */
   compare(client: string, cause: string, reaction: Reaction): void {
     const first = this.#reactions.get(cause);
     const describe = (one: string, another: string): string =>

@@ -10,7 +10,7 @@ export interface Actor {
   random?(): number;
   /** Fills the bytes of a random token, in the same way in every run. */
   fillRandom?(bytes: Uint8Array): void;
-  /** None for properties, which run outside the schedule and may use real timers and sockets. */
+  /** Properties have no timers, because they run outside the schedule and may use real ones. */
   timers?: Pick<Timers, 'add' | 'clear'>;
   /**
    * Reports something that the scheduler can't control, such as 'writes to a socket'. Returns the
@@ -42,6 +42,7 @@ export interface Host {
 
 let createHost = (): Host => new WebHost();
 
+/** Returns a new host for the runtime that we are in. */
 export function openHost(): Host {
   return createHost();
 }
@@ -92,7 +93,7 @@ export function blockEscape(
   return (callReal, _, self) => (noteEscape(what, advice) ? substitute(self) : callReal());
 }
 
-/** Needs only what a web worker has. */
+/** The host for browsers, which only uses what a web worker provides. */
 class WebHost implements Host {
   readonly #channel = new MessageChannel();
   readonly #closed = new AbortController();

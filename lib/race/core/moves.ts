@@ -103,6 +103,7 @@ export function timeOf({ action }: Move<Mover>, nowMs: number): number {
   return action.kind === 'timer' ? Math.max(nowMs, action.timer.dueAtMs) : nowMs;
 }
 
+/** Returns the faults that are left after a move. */
 export function budgetAfter({ spends, action }: Move<Mover>, budget: Budget): Budget {
   if (!spends) return budget;
   const left = budget[spends];
@@ -111,13 +112,19 @@ export function budgetAfter({ spends, action }: Move<Mover>, budget: Budget): Bu
   return { ...budget, [spends]: left.toSpliced(left.indexOf(ms), 1) };
 }
 
-/** A fault already counts as a preemption, so any client may follow it for free. */
+/**
+ * Returns the client that continues after a move unless it is preempted. There is none after a
+ * fault, because the fault already counts as a preemption.
+ */
 export function currentAfter<Who extends Mover>(move: Move<Who>, current?: Who): Who | undefined {
   if (move.spends) return undefined;
   return move.action.kind === 'arrival' ? current : move.action.client;
 }
 
-/** A lost lock does its harm when another client goes next, so the search tries that first. */
+/**
+ * Returns the order in which to try the clients after a move. After a pause or a disconnect, the
+ * current client comes last, because a lost lock does its harm when another client goes next.
+ */
 export function orderAfter<Who extends Mover>(
   { action: { kind } }: Move<Who>,
   { clients, current }: Position<Who>,
@@ -126,12 +133,17 @@ export function orderAfter<Who extends Mover>(
   return [...clients.filter((client) => client !== current), current];
 }
 
-/** There is always a free move, such as the oldest request of the current client. */
+/**
+ * Returns a move that costs nothing. There always is one, such as the current client's oldest
+ * request.
+ */
 export function freeMove<Who extends Mover>(moves: Move<Who>[]): Move<Who> {
   return moves.find(({ cost }) => cost === 0)!;
 }
 
-/** What the clients are about to do. It must be the same whenever a run gets here by the same moves. */
+/**
+ * Returns what the clients are about to do, which must be the same after the same moves in any run.
+ */
 export function describeOffer(moves: Move<Mover>[]): string {
   let offer = '';
   for (const { name, spends, action } of moves) {

@@ -33,9 +33,9 @@ export interface RaceOptions<Shared extends RaceShared = RaceShared> {
   maxOrderings?: number;
   /** The most states that a search with `merge` may store. 1,000,000 by default. */
   maxStates?: number;
-  /** Of one run. 200 by default. */
+  /** The most steps in one run. 200 by default. */
   maxSteps?: number;
-  /** Real time for the whole search. 60,000 by default. */
+  /** The most real time that the whole search may take, in ms. 60,000 by default. */
   maxMs?: number;
   /** Called every five seconds. By default, it prints a line to the standard error stream. */
   onProgress?(progress: RaceProgress): void;
@@ -150,8 +150,14 @@ function checkParticipants({ shared, clients }: Settings): void {
       `shared.${name} must come from inMemory, onRedis, onPostgres or clientState.`,
     );
   }
-  if (Object.keys(shared).length === 0) throw new RaceError('There is nothing under shared.');
-  if (Object.keys(clients).length === 0) throw new RaceError('There is nothing under clients.');
+  if (Object.keys(shared).length === 0)
+    throw new RaceError(
+      'There is nothing under shared. Add what the clients share, such as inMemory(…).',
+    );
+  if (Object.keys(clients).length === 0)
+    throw new RaceError(
+      'There is nothing under clients. Add a function for each client, such as { A: deposit }.',
+    );
   for (const name of Object.keys(clients)) {
     if (/^[A-Z]$/.test(name) && name !== 'P' && name !== 'T') continue;
     reject("A client's name", 'one capital letter other than P and T', name);

@@ -13,6 +13,7 @@ export class Patches {
     this.replace(owner, name, proxy);
   }
 
+  /** Replaces or adds a property until `restore` is called. */
   replace<Owner extends object>(owner: Owner, name: keyof Owner, value: unknown): void {
     const original = Object.getOwnPropertyDescriptor(owner, name);
     Object.defineProperty(owner, name, { value, configurable: true, writable: true });
@@ -22,6 +23,7 @@ export class Patches {
     });
   }
 
+  /** Undoes all changes, the latest first. */
   restore(): void {
     for (const undo of this.#undo.splice(0).reverse()) undo();
   }

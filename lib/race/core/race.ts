@@ -44,9 +44,9 @@ export async function race<Shared extends RaceShared>(
 }
 
 /**
- * `race` for a test.
+ * Runs `race`, and returns the result if it is `ok`. Use it in tests.
  *
- * @throws RaceError unless the result is `ok`, so also if the search stopped short of what was asked
+ * @throws RaceError if the result isn't `ok`, which includes a search that a limit has stopped
  */
 export async function assertNoRace<Shared extends RaceShared>(
   options: RaceOptions<Shared>,

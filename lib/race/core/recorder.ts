@@ -22,6 +22,7 @@ export class Recorder {
     if (mayBeShown) this.inspector = new RunInspector(this.steps);
   }
 
+  /** Adds the step for a move that is about to be made. */
   addMove({ name, action }: Move<Client>): void {
     this.#sending = undefined;
     this.#move = name;
@@ -53,6 +54,7 @@ export class Recorder {
     this.#addRequest(move, client, call, { fault: 'reply lost', isResent: true });
   }
 
+  /** Adds the step in which a driver ends its client's process. */
   addExit(client: Client, reason: string): void {
     this.#add('crash', '', client).reason = reason;
   }

@@ -38,6 +38,7 @@ const FAULT_NAMES: Record<keyof RaceFaults, [singular: string, plural: string]> 
   ],
 };
 
+/** Returns the report of a result as plain text. */
 export function reportText(result: RaceResult): string {
   const { verdicts, shown, notes } = reportOf(result);
   return [
@@ -47,6 +48,7 @@ export function reportText(result: RaceResult): string {
   ].join('\n');
 }
 
+/** Returns the parts of a report: the verdicts, the run to show, and the notes below it. */
 export function reportOf(result: RaceResult): Report {
   const { counterexample, cutRun, replayed, merged, advice = [] } = result;
   if (counterexample) {

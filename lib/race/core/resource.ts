@@ -47,13 +47,13 @@ export interface OpenResource<Handle = unknown, View = unknown> {
   afterRun?(): void;
   /** Called when the search ends, for findings that can only be judged after all runs. */
   findings?(): { gaps: string[]; warnings: string[] };
-  /** May be called in the middle of a request. */
+  /** Releases the resource when the search ends, which may be in the middle of a request. */
   close(): Promise<void>;
 }
 
 export interface Access<Handle = unknown> {
   handle: Handle;
-  /** For servers whose locks end with the connection. */
+  /** Controls the client's sessions, on a server whose locks end with the connection. */
   sessions?: { areOpen(): boolean; drop(): Promise<void> };
   /** Describes what the client waits for inside the handle, such as 'a connection from its pool'. */
   waitsFor?(): string | undefined;
@@ -66,7 +66,10 @@ export interface Access<Handle = unknown> {
 export type Reply<Value = unknown> = { value: Value } | { error: unknown };
 
 export interface Request<Value = unknown> {
-  /** The same whenever the run is repeated, so without arguments, which may be random tokens. */
+  /**
+   * Names the request. It must be the same in a repeated run, so it has no arguments, which may be
+   * random.
+   */
   command: string;
   /** Requests on one connection keep their order. */
   connection?: object;
@@ -77,7 +80,7 @@ export interface Request<Value = unknown> {
   send(answer: (reply: Reply<Value>) => void): Promise<void>;
   /** Hands the reply to the client's code. */
   deliver(reply: Reply<Value>): void;
-  /** What else happens when the request or its reply is lost. */
+  /** Called when the request or its reply is lost, to do what the broken connection would do. */
   dropConnection?(): Promise<void>;
   /**
    * Called for the fault `delayed`, just before the client gets its error. The client has given up
@@ -108,7 +111,7 @@ export interface Request<Value = unknown> {
   isRejection?(value: Value): boolean;
 }
 
-/** A `submit` for properties: it holds nothing back, and keeps the order. */
+/** Returns a `submit` for properties, which sends requests in order without holding any back. */
 function sendAtOnce(): (request: Request) => void {
   let previous = Promise.resolve();
   return (request) => {
@@ -169,6 +172,7 @@ export class ReadLog {
     return (request) => submit(this.isOn ? this.#logged(request) : request);
   }
 
+  /** Returns the logged reads, and empties the log. */
   take(): Read[] {
     return this.#reads.splice(0);
   }

@@ -54,7 +54,10 @@ export interface RaceMerged {
 export interface RaceOutcome {
   /** What each client that has finished returned. */
   returned: Record<string, unknown>;
-  /** The others. At the end of a run: those that crashed, or didn't catch a `ConnectionLost`. */
+  /**
+   * The clients that haven't returned. At the end of a run, they have crashed or didn't catch a
+   * `ConnectionLost`.
+   */
   unfinished: string[];
 }
 
@@ -106,12 +109,12 @@ export interface RaceStep {
   move: string;
   /** Simulated time since the start of the run. */
   atMs: number;
-  /** None for a pause, which stops all clients. */
+  /** The client that acts. A pause has none, because it stops all clients. */
   client?: string;
   /** The name under `shared`. */
   resource?: string;
   request?: string;
-  /** None if the request was lost, or has to wait. */
+  /** The formatted reply, which is missing if the request was lost or has to wait. */
   reply?: string;
   /** The reply is an error. */
   isError?: boolean;

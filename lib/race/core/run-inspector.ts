@@ -19,6 +19,7 @@ export class RunInspector {
 
   constructor(private readonly steps: RaceStep[]) {}
 
+  /** Begins to inspect each resource that supports it. */
   async start(resources: Map<string, OpenResource>): Promise<void> {
     for (const [name, resource] of resources) {
       const inspector = resource.inspect?.();

@@ -87,6 +87,8 @@ export class Run implements Position<Client> {
   }
 
   /**
+   * Resets the resources, and makes moves until the run ends, fails or is cut off.
+   *
    * @param choose picks one of the possible moves, or none to abandon the run
    * @param pastFailure continues after a failure, so that whole orderings are counted
    */

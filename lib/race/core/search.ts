@@ -10,7 +10,9 @@ import { Recorder } from './recorder';
 import type { RaceMerged, RaceProgress, RaceResult, RaceRun } from './result';
 import { Run } from './run';
 
-/** A busy loop has endless orderings. Once it shows, only a failure close by is worth the wait. */
+/**
+ * A busy loop has endless orderings, so the search gives up after this many runs have been cut off.
+ */
 const MAX_CUT_RUNS = 20;
 /** How often a run is played for the record, if its outcome is known to depend on the server. */
 const MAX_ATTEMPTS = 50;
@@ -47,6 +49,7 @@ export class Search {
     return this.#merging?.progress ?? { ...this.#progress };
   }
 
+  /** Plays orderings until one fails, all are covered, or a limit is reached. */
   async explore(): Promise<void> {
     if (this.environment.settings.merge && (await this.#merge())) return;
     await this.#playAll();
@@ -58,6 +61,7 @@ export class Search {
     await new Run(this.environment, { keepsHistories: true, isProbe: true }).play(freeMove);
   }
 
+  /** Plays one ordering, and throws a `RaceError` if one of its moves isn't possible. */
   async replay(names: string[]): Promise<void> {
     const { run, record } = await this.#record(names);
     const differsAt = names.findIndex((name, index) => name !== run.path[index]);
@@ -75,6 +79,7 @@ export class Search {
     this.#count(run);
   }
 
+  /** Returns what the search has found and tried so far. */
   result(): RaceResult {
     const { settings, coverage, resources } = this.environment;
     const { progress, stoppedBy } = this;
@@ -83,7 +88,7 @@ export class Search {
     const advice = adviceFor(settings, stoppedBy, this.#runs.counterexample);
     const isWhole = this.#cutRuns === 0 && coverage.gaps.size === 0;
     const isAllAsked = isWhole && (!stoppedBy || stoppedBy === 'upTo' || stoppedBy === 'replay');
-    // One replayed run can't be expected to show all that sometimes happens.
+    // A single replayed run can't be expected to make every `sometimes` property true.
     const sometimes = stoppedBy === 'replay' ? {} : this.#sometimes;
     const isVacuous = summary.gaps.length > 0 || Object.values(sometimes).includes(0);
     return {

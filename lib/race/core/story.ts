@@ -23,6 +23,7 @@ const MAX_COLUMNS = 3;
 const MAX_COLUMN_WIDTH = 12;
 const MAX_READS = 6;
 
+/** Returns one line of description for each step of a run. */
 export function storyOf(run: ShownRun): StoryLine[] {
   const columns = columnsOf(run);
   const marked = markedStep(run);

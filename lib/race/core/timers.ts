@@ -18,18 +18,24 @@ export class Timers {
     return this.#pending.some((timer) => timer.hasRef());
   }
 
+  /** Creates and schedules a timer, as `setTimeout` or `setInterval` does. */
   add(callback: () => void, delay: unknown, repeats = false): Timer {
     const ms = Math.trunc(Number(delay));
     const delayMs = ms >= 1 && ms <= MAX_DELAY_MS ? ms : 1; // as in Node
     return new Timer(this, callback, delayMs, repeats).refresh();
   }
 
-  /** @param id a timer, or its number */
+  /**
+   * Cancels a timer, as `clearTimeout` does.
+   *
+   * @param id a timer, or its number
+   */
   clear(id: unknown): void {
     const timer = id instanceof Timer ? id : this.#pending.find((each) => +each === Number(id));
     timer?.close();
   }
 
+  /** Makes a timer due after its delay, counted from now. */
   schedule(timer: Timer): void {
     this.unschedule(timer);
     timer.dueAtMs = this.clock.nowMs() + timer.delayMs;
@@ -37,12 +43,13 @@ export class Timers {
     this.#pending.sort((a, b) => a.dueAtMs - b.dueAtMs);
   }
 
+  /** Removes a timer from the queue. */
   unschedule(timer: Timer): void {
     this.#pending = this.#pending.filter((each) => each !== timer);
   }
 }
 
-/** Negative, so that no real timer has the same. */
+/** Ids are negative, so that they never equal the id of a real timer. */
 let lastId = 0;
 
 /** What `setTimeout` returns to a client. It has the methods of Node's `Timeout`. */
@@ -59,37 +66,44 @@ export class Timer {
     private readonly repeats: boolean,
   ) {}
 
+  /** Calls the callback, and schedules the timer again if it repeats. */
   fire(): void {
     if (this.repeats) this.timers.schedule(this);
     else this.timers.unschedule(this);
     this.callback();
   }
 
+  /** Restarts the delay, unless the timer has been cancelled. */
   refresh(): this {
     if (!this.#isClosed) this.timers.schedule(this);
     return this;
   }
 
+  /** Cancels the timer. */
   close(): this {
     this.#isClosed = true;
     this.timers.unschedule(this);
     return this;
   }
 
+  /** Makes the timer keep its client alive. */
   ref(): this {
     this.#hasRef = true;
     return this;
   }
 
+  /** Lets the client end although the timer hasn't fired. */
   unref(): this {
     this.#hasRef = false;
     return this;
   }
 
+  /** Returns whether the timer keeps its client alive. */
   hasRef(): boolean {
     return this.#hasRef;
   }
 
+  /** Returns the timer's id, which `clearTimeout` also accepts. */
   [Symbol.toPrimitive](): number {
     return this.#id;
   }

@@ -16,11 +16,13 @@ export function seedToken(bytes: Uint8Array): void {
   if (bytes.length <= MAX_TOKEN_BYTES) running.actor?.fillRandom?.(bytes);
 }
 
+/** Returns a view of the bytes of a buffer or a typed array, without copying them. */
 export function bytesOf(data: ArrayBufferView | ArrayBufferLike): Uint8Array {
   if (!ArrayBuffer.isView(data)) return new Uint8Array(data);
   return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
 }
 
+/** Makes `getRandomValues` and `randomUUID` return seeded values to actors. */
 export function seedWebCrypto(patches: Patches, crypto: WebCrypto): void {
   patches.intercept(crypto, 'getRandomValues', (callReal) => {
     const array = callReal() as ArrayBufferView;
@@ -30,6 +32,7 @@ export function seedWebCrypto(patches: Patches, crypto: WebCrypto): void {
   seedUuids(patches, crypto);
 }
 
+/** Makes `randomUUID` return seeded UUIDs to actors. */
 export function seedUuids(patches: Patches, crypto: WebCrypto): void {
   if (!crypto.randomUUID) return; // A browser only has it on secure origins.
   patches.intercept(crypto, 'randomUUID', (callReal) => {

@@ -16,7 +16,10 @@ export function loadDriver<Driver>(name: 'ioredis' | 'pg'): Driver {
   return requireInProject(name);
 }
 
-/** Given less than a full address, the drivers fall back on a default server, with somebody's data. */
+/**
+ * Parses a server's URL. It has to be complete, or the driver would use a default server that may
+ * hold real data.
+ */
 export function parseAddress(url: unknown, protocols: string[], example: string): URL {
   const address = typeof url === 'string' && URL.canParse(url) ? new URL(url) : undefined;
   if (address?.hostname && protocols.includes(address.protocol)) return address;

@@ -49,6 +49,7 @@ export class Files {
   readonly #setExplicitly = new Set<string>();
   #lastWriteMs = START_MS;
 
+  /** Patches the functions that write files or read their times. */
   intercept(patches: Patches): void {
     const native = nativeFunctions();
     for (const name of Object.keys(WRITES).filter((each) => each in native)) {

@@ -20,6 +20,7 @@ const DISPATCHERS = ['undici.globalDispatcher.1', 'undici.globalDispatcher.2'].m
 /** A client may retry at once and for ever, so its later attempts are left waiting. */
 const MAX_SOCKET_FAILURES = 20;
 
+/** Blocks a client's HTTP requests and its use of UDP sockets. */
 export function guardHttpAndUdp(patches: Patches): void {
   // An HTTP request is blocked before it takes a connection, so that the connection stays usable.
   const blockHttp = blockEscape('makes an HTTP request', ADVICE.http, () => true);
@@ -81,6 +82,7 @@ function isBlockedWrite(socket: Socket): boolean {
   return noteEscape('writes to a connection of its own', ADVICE.socket);
 }
 
+/** Prevents a client from starting a process. */
 export function guardProcesses(patches: Patches): void {
   // Without its handle, the object ignores `kill`, which would otherwise signal process id 0.
   const blockSpawn = blockEscape('starts a process', ADVICE.process, (child) => {

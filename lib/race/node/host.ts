@@ -48,6 +48,7 @@ export class NodeHost implements Host {
     exemptConsole(this.#patches);
   }
 
+  /** Runs the action as the actor, and resolves when all that follows from it has run. */
   turn(actor: Actor, action: () => void): Promise<void> {
     if (this.#queuedPairs === 0) {
       for (; this.#queuedPairs < TURNS_PER_BATCH; this.#queuedPairs += 1) {
@@ -58,10 +59,12 @@ export class NodeHost implements Host {
     return new Promise((resolve) => (this.#next = { actor, action, resolve }));
   }
 
+  /** Calls back at intervals of real time, until the host is closed. */
   every(ms: number, callback: () => void): void {
     this.#intervals.push(setInterval(callback, ms));
   }
 
+  /** Waits for the current turn to end, and undoes every change to the runtime. */
   async close(): Promise<void> {
     this.#isClosed = true;
     // A search can end in the middle of a turn, and the rest of that turn must still be guarded.
@@ -80,7 +83,8 @@ export class NodeHost implements Host {
     if (!turn || this.#isClosed) return;
     running.actor = turn.actor;
     this.#isInTurn = true;
-    // In a microtask, because Node aborts when a kernel's Stop ends code directly under a timer.
+    // This runs in a microtask, because Node aborts if a kernel's Stop ends code directly under a
+    // timer.
     void Promise.resolve().then(() => perform(turn.actor, turn.action));
   };
 

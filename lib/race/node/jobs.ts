@@ -59,6 +59,7 @@ export class Jobs {
     callback();
   }
 
+  /** Stops following jobs. */
   close(): void {
     this.#isClosed = true;
     this.#hook.disable();

@@ -5,6 +5,7 @@ import { START_MS } from '../core/globals';
 import { running } from '../core/host';
 import type { Patches } from '../core/patches';
 
+/** Makes `process.hrtime` and `process.uptime` return the simulated time to actors. */
 export function simulateHrtime(patches: Patches): void {
   const intercept = <Owner extends object>(
     owner: Owner,
@@ -23,6 +24,7 @@ export function simulateHrtime(patches: Patches): void {
   });
 }
 
+/** Makes the `setTimeout` of `node:timers/promises` use a client's simulated timers. */
 export function simulatePromiseTimers(patches: Patches): void {
   patches.intercept(promiseTimers, 'setTimeout', (callReal, [ms, value, options]) =>
     running.actor?.timers ? sleep(ms, value, options as TimerOptions) : callReal(),

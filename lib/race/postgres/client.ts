@@ -68,6 +68,7 @@ const exitReasonFor = (emitter: string, example: string): string =>
   `pg emits 'error' on ${emitter} when the connection is lost. Nobody listened for that event, so ` +
   `the process would exit. Add a listener with ${example}.on('error', …).`;
 
+/** Returns a subclass of the project's pg `Client`, whose queries go to the scheduler. */
 export function scheduledClientClass(driver: Driver): new (config: Config) => ScheduledClient {
   // This type leaves out pg's many overloads, which the methods below serve all at once.
   const Base = driver.Client as unknown as new (

@@ -8,6 +8,7 @@ import type { Result, Session } from './session';
 import { FIND_UNIQUE_COLUMNS, MAKE_DUMP } from './sql';
 import { analyse } from './statements';
 
+/** Computes the fingerprint of a database from its rows and sequences. */
 export class Contents {
   /** The query that digests all tables, or null if there is none. It is created on first use. */
   #dump?: string | null;
@@ -21,6 +22,7 @@ export class Contents {
     private readonly scheduler: Scheduler,
   ) {}
 
+  /** Forgets the changes to the schema that the previous run made. */
   startRun(): void {
     this.#hasNewSchema = false;
   }

@@ -27,6 +27,7 @@ export class DateWordFinder {
 
   constructor(private readonly session: Session) {}
 
+  /** Returns the strings and parameters, such as 'today', that the server may read as a date. */
   async find(statements: ParsedStatement[], values: unknown[] = []): Promise<DateWord[]> {
     const found: DateWord[] = [];
     const texts = values.map(textOf);

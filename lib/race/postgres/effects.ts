@@ -66,6 +66,7 @@ const UNSUPPORTED_FUNCTIONS: [name: RegExp, reason: string][] = [
   [/^pg_(terminate|cancel)_backend$/, "acts between steps. Use the fault 'disconnects' instead"],
 ];
 
+/** What some SQL can do when it runs, as far as its syntax tree shows. */
 export class Effects {
   readonly traits = new Set<Trait>();
   /** The events that can run stored code: `call NAME`, `use TABLE` and `write TABLE`. */
@@ -81,14 +82,17 @@ export class Effects {
   /** It contains a keyword such as CURRENT_TIMESTAMP, which reads the real clock unless rewritten. */
   hasTimeKeyword = false;
 
+  /** Returns whether the SQL has a trait. */
   has(trait: Trait): boolean {
     return this.traits.has(trait);
   }
 
+  /** Adds traits. */
   add(...traits: Trait[]): void {
     for (const trait of traits) this.traits.add(trait);
   }
 
+  /** Adds all the effects of other SQL, such as a function that this SQL calls. */
   include(other: Effects): void {
     this.add(...other.traits);
     for (const event of other.events) this.events.add(event);
@@ -136,6 +140,7 @@ export function effectsOfCode(statement: ParsedStatement): Effects {
   return effects;
 }
 
+/** Returns whether a value is a string that contains a word such as 'now' or 'today'. */
 export function hasDateWord(value: unknown): value is string {
   return typeof value === 'string' && value.search(DATE_WORD) >= 0;
 }

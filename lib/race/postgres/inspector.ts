@@ -16,6 +16,7 @@ export class PostgresInspector implements Inspector {
     log.isOn = true;
   }
 
+  /** Returns the tables that the step changed, and the advisory locks that are held. */
   async afterStep(): Promise<Snapshot> {
     const before = this.#versions;
     // A table that can't be read only costs the report a detail, so the search continues.
@@ -28,6 +29,7 @@ export class PostgresInspector implements Inspector {
     return { written, maybeWritten: changed, locks: await this.#readLocks() };
   }
 
+  /** Returns the queries that properties have sent since the last call. */
   takeReads(): Read[] {
     return this.log.take();
   }

@@ -8,7 +8,10 @@ const { setTimeout, clearTimeout } = timers;
 
 /** How long a statement may take before the server is asked whether it's blocked. */
 const POLL_MS = 1;
-/** The same if no lock is in sight. Asking costs as much as several simple statements. */
+/**
+ * The delay is longer if no lock is expected, because asking costs as much as several simple
+ * statements.
+ */
 const RELAXED_POLL_MS = 20;
 /** How long a statement may wait for somebody else's lock. Autovacuum takes some for a moment. */
 const MAX_FOREIGN_WAIT_MS = 10_000;
@@ -40,10 +43,12 @@ export class Monitor {
     private readonly scheduler: Scheduler,
   ) {}
 
+  /** Returns whether a session has a statement that hasn't been answered yet. */
   isBusy(session: Session): boolean {
     return this.#running.has(session.pid);
   }
 
+  /** Sends a statement without waiting for it, and calls `answer` when the server replies. */
   start(session: Session, query: QueryConfig, answer: (reply: Reply<Result>) => void): void {
     const onReply = (reply: Reply<Result>): void => {
       if (statement.isVictim && 'error' in reply) {
@@ -82,7 +87,8 @@ export class Monitor {
 
   /** Ends what a run has left waiting. */
   async cancelAll(): Promise<void> {
-    // Again and again, because a session that hasn't read its statement yet ignores the signal.
+    // We cancel repeatedly, because a session that hasn't read its statement yet ignores the
+    // signal.
     while (this.#running.size > 0) {
       await this.admin.rows({ text: CANCEL, values: [[...this.#running.keys()]] });
       await this.#untilReplyOrPoll();
@@ -111,7 +117,8 @@ export class Monitor {
       }
       const areBlocked =
         stranger === undefined && waits.every(({ blockers }) => blockers.length > 0);
-      // The answer is no snapshot: one session may have freed another while it was put together.
+      // The reply isn't a snapshot, because one session may have unblocked another while it was
+      // computed.
       const isSure = json === previous || (waits.length === 1 && waits[0].lock !== null);
       if (areBlocked && isSure) return new Map(waits.map((wait) => [wait.pid, wait]));
       previous = json;

@@ -85,6 +85,7 @@ export function applyEdits(code: string, edits: Edit[]): string {
   return result + bytes.toString('utf8', position);
 }
 
+/** Returns a text as an SQL string literal. */
 export function quoteLiteral(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }

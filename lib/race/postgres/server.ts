@@ -99,6 +99,7 @@ export class PostgresServer {
     }
   }
 
+  /** Ends what the previous run left open, and runs the user's reset. */
   async reset(): Promise<void> {
     await this.#monitor.cancelAll();
     await Promise.all([...this.#links].map((link) => this.#release(link)));
@@ -112,6 +113,7 @@ export class PostgresServer {
     this.#contents.startRun();
   }
 
+  /** Closes all sessions, and drops the simulated clock if nothing depends on it. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const others = this.#sessions.filter((session) => session !== this.#admin);
@@ -123,12 +125,14 @@ export class PostgresServer {
     await this.#admin?.end();
   }
 
+  /** Returns an inspector for the current run. */
   inspect(log: ReadLog): Inspector {
     const clientOf = (pid: number): string | undefined =>
       [...this.#links].find(({ session }) => session?.pid === pid)?.client;
     return new PostgresInspector(this.#admin, log, clientOf);
   }
 
+  /** Returns a client's connection, which borrows a real session at its first query. */
   connect(client?: string): Connection {
     const link: Link = { client, isClosed: false };
     this.#linksOfRun.push(link);
@@ -160,6 +164,7 @@ export class PostgresServer {
     };
   }
 
+  /** Returns the connection through which properties read the database. */
   connectObserver(): Connection {
     return {
       isOpen: false,

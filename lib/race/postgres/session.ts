@@ -59,6 +59,7 @@ export class Session {
     return this.status !== 'I' || this.hasState;
   }
 
+  /** Connects, and throws an error that names the server if that fails. */
   async open(): Promise<this> {
     try {
       await this.#client.connect();
@@ -107,13 +108,14 @@ export class Session {
     this.hasState = false;
   }
 
+  /** Closes the connection. */
   end(): Promise<void> {
     return this.#client.end();
   }
 
   #sendNow(query: QueryConfig): Promise<Reply<Result>> {
     return new Promise((resolve, reject) => {
-      // A copy, because pg writes the callback into it.
+      // We pass a copy, because pg writes the callback into the object.
       this.#client.query({ ...query }, (error, value) => {
         const finish = (): void => {
           this.#onReady = () => {};

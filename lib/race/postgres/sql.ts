@@ -25,9 +25,12 @@ export const SWITCH_OFF_TIMEOUTS = `
   SELECT name, setting, set_config(name, '0', false) FROM pg_settings
   WHERE name = ANY ('{${TIMEOUTS.join()}}')`;
 
-/** The same for a whole transaction. NULL in sessions that aren't ours, which keep the real time. */
+/**
+ * This time is constant during a transaction. It is NULL in other people's sessions, which keep the
+ * real time.
+ */
 const TRANSACTION_MS = `nullif(current_setting('${SCHEMA}.now', true), '')::bigint`;
-/** A sequence, because no snapshot hides its changes. */
+/** The clock is a sequence, because no snapshot hides the changes to a sequence. */
 const CURRENT_MS = `CASE WHEN ${TRANSACTION_MS} IS NOT NULL THEN (SELECT last_value FROM ${SCHEMA}.clock) END`;
 
 function simulated(ms: string, real: string): string {
@@ -69,9 +72,12 @@ const UUID_FUNCTIONS: ClockFunction[] = [
   ['uuidv7(shift interval)', 'uuid VOLATILE', uuidAt(`${CLOCK} + shift`)],
 ];
 
+/** Returns the SQL that sets the simulated clock. */
 export const setClock = (ms: number): string => `SELECT setval('${SCHEMA}.clock', ${ms})`;
+/** Returns the SQL that sets the time which `now()` gives in one session. */
 export const setTransactionTime = (ms: number): string => `SET ${SCHEMA}.now = ${ms}`;
 
+/** Returns the SQL that creates the simulated clock and the functions that read it. */
 export function createClock(hasUuidv7: boolean): string {
   return [
     `CREATE SCHEMA IF NOT EXISTS ${SCHEMA}`,

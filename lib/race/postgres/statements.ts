@@ -76,7 +76,7 @@ function createAnalysis(sql: string): Analysis {
 }
 
 /**
- * Earlier releases gave a write a separate commit step if its text looked as if it read something,
+ * Release 0.2.0 gave a write a separate commit step if its text looked as if it read something,
  * as `SET n = extract(epoch FROM now())` does. The step is harmless, and saved orderings include it.
  */
 function looksLikeRead(sql: string): boolean {

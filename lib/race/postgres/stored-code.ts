@@ -23,7 +23,11 @@ export class StoredCode {
     }
   }
 
-  /** @param session must have race's search path, so that the real `now()` is printed qualified */
+  /**
+   * Reads the database's catalogue, and returns its stored code.
+   *
+   * @param session must have race's search path, so that the real `now()` is printed qualified
+   */
   static async read(session: Session): Promise<StoredCode> {
     const rows = await session.rows<Record<'name' | 'event' | 'source', string>>(FIND_DEFINITIONS);
     return new StoredCode(

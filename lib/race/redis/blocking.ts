@@ -19,6 +19,7 @@ export interface Waiter extends BlockingPop {
   answer(reply: Reply): void;
 }
 
+/** Returns what a blocking pop waits for, or undefined if the command isn't such a pop. */
 export function parseBlockingPop(command: RawCommand): BlockingPop | undefined {
   const { name, args } = command;
   let keys: Argument[];
@@ -51,6 +52,7 @@ export class Waiters {
     return this.#waiters.length === 0;
   }
 
+  /** Adds a client to the end of the queue. */
   add(waiter: Waiter): void {
     this.#waiters.push(waiter);
   }
@@ -62,6 +64,7 @@ export class Waiters {
     return waiter;
   }
 
+  /** Forgets all waiters without answering them. */
   clear(): void {
     this.#waiters = [];
   }
@@ -83,6 +86,7 @@ export class Waiters {
     }
   }
 
+  /** Returns a text that covers each waiter's session, command and deadline, in order. */
   fingerprint(): string {
     return this.#waiters
       .map(

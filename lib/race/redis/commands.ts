@@ -1,4 +1,5 @@
-// The commands that clients send, and small facts about them.
+// The commands that clients send: what they are, what the server says about them, and how a trace
+// shows them.
 import { createHash } from 'node:crypto';
 import { isUtf8 } from 'node:buffer';
 import { formatValue, shorten } from '../core/format';
@@ -11,6 +12,7 @@ export interface RawCommand {
   args: Argument[];
 }
 
+/** Returns whether a command runs a Lua script. */
 export function isScript({ name }: RawCommand): boolean {
   return name.startsWith('EVAL');
 }
@@ -33,11 +35,10 @@ export function fingerprintOf({ name, args }: RawCommand): string {
   return hash.digest('base64');
 }
 
+/** Returns the hash by which Redis identifies a script. */
 export function sha1(text: string): string {
   return createHash('sha1').update(text).digest('hex');
 }
-
-// Asks the server about its commands, so that new commands and those of modules need no list here.
 
 /** One entry of the reply to COMMAND INFO. */
 type Entry = [
@@ -59,15 +60,20 @@ export interface CommandFacts {
   keys?: Argument[];
 }
 
+/**
+ * Asks the server about its commands, so that new commands and those of modules need no list here.
+ */
 export class Catalogue {
   readonly #entries = new Map<string, Entry | null>();
 
   constructor(private readonly ask: (command: RawCommand) => Promise<unknown>) {}
 
+  /** Returns whether the server has already been asked about a command. */
   knows({ name }: RawCommand): boolean {
     return this.#entries.has(name);
   }
 
+  /** Asks the server about a command, and remembers the reply. */
   async learn({ name }: RawCommand): Promise<void> {
     const reply = await this.ask({ name: 'COMMAND', args: ['INFO', name] });
     this.#entries.set(name, (decodeReply(reply) as (Entry | null)[])[0]);
@@ -93,8 +99,6 @@ export class Catalogue {
   }
 }
 
-// Turns Redis commands and replies into the text of a trace.
-
 /** A comment on the first line of a script, or on the line after its `#!lua` header. */
 const TITLE = /^(?:#!.*)?\s*--(?!\[=*\[)[- \t]*(\w.*)/;
 const MAX_TITLE_LENGTH = 40;
@@ -106,7 +110,11 @@ const MAX_TITLE_LENGTH = 40;
 export class ScriptNames {
   readonly #bySha = new Map<string, string>();
 
-  /** @param definedAs the name that the client gave the script with `defineCommand` */
+  /**
+   * Remembers the name of the script that a command loads or runs, if it has one.
+   *
+   * @param definedAs the name that the client gave the script with `defineCommand`
+   */
   learn({ name, args }: RawCommand, definedAs?: string): void {
     const isLoad = name === 'SCRIPT' && /^LOAD$/i.test(String(args[0]));
     if (!isLoad && name !== 'EVAL' && name !== 'EVAL_RO') return;
@@ -123,6 +131,7 @@ export class ScriptNames {
   }
 }
 
+/** Returns a command as a trace shows it, with a script's name in place of its source. */
 export function describeCommand(command: RawCommand, names: ScriptNames): string {
   const { name, args } = command;
   const words = args.map(decodeArgument);
@@ -133,6 +142,7 @@ export function describeCommand(command: RawCommand, names: ScriptNames): string
   return [name, ...words].join(' ');
 }
 
+/** Returns a reply as a trace shows it. */
 export function describeReply(value: unknown): string {
   return formatValue(decodeReply(value));
 }

@@ -32,6 +32,7 @@ export class Connections {
     }
   }
 
+  /** Opens and returns another connection, which never reconnects. */
   async open(): Promise<Redis> {
     const connection = new this.driver.default(this.address.href, {
       ...RESP2,
@@ -55,6 +56,7 @@ export class Connections {
     await Promise.allSettled(this.#all.map((connection) => connection.ping()));
   }
 
+  /** Closes all connections without waiting for their replies. */
   close(): void {
     for (const connection of this.#all) {
       if (connection.status !== 'end') connection.disconnect();

@@ -80,7 +80,10 @@ export function onRedis(
 
 function checkArguments(address: URL, setUp: unknown, options: RedisOptions): void {
   const database = address.pathname.slice(1);
-  if (/\D/.test(database)) throw new RaceError(`A Redis database has a number, not '${database}'.`);
+  if (/\D/.test(database))
+    throw new RaceError(
+      `The URL names the Redis database '${database}', which isn't a number. End the URL with a number, such as /9.`,
+    );
   if (setUp && typeof setUp !== 'function') {
     throw new RaceError(
       'The second argument of onRedis must be a function that writes the initial keys. ' +

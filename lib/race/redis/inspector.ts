@@ -26,6 +26,7 @@ export class RedisInspector implements Inspector {
     server.onCommand = (command, reply) => this.#commands.push({ command, reply });
   }
 
+  /** Returns the keys that the step wrote, and the leases that are held. */
   async afterStep(client?: string): Promise<Snapshot> {
     const before = new Map([...this.#keys].filter(([, key]) => this.#isLive(key)));
     const live = (await this.server.describeKeys()).filter((key) => this.#isLive(key));
@@ -57,6 +58,7 @@ export class RedisInspector implements Inspector {
     return { written, maybeWritten, locks };
   }
 
+  /** Returns the commands that properties have sent since the last call. */
   takeReads(): Read[] {
     this.#commands = []; // These came from a property, so they don't belong to the next step.
     return this.log.take();

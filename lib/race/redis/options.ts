@@ -28,6 +28,7 @@ export function describeIgnoredOptions(options: RedisOptions): string[] {
  */
 export type Recovery = 'gives up' | 'rejects' | 'resends' | 'ignores';
 
+/** Returns what an ioredis client with these options does when its connection breaks. */
 export function recoveryOf(options: RedisOptions): Recovery {
   if (typeof options.retryStrategy?.(1) !== 'number') return 'gives up';
   if (options.maxRetriesPerRequest === 0) return 'rejects';

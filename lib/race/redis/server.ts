@@ -51,10 +51,12 @@ export class RedisServer {
     });
   }
 
+  /** Connects, and checks that the database can be used. */
   async open(): Promise<void> {
     this.#main = await this.#connections.openFirst();
   }
 
+  /** Deletes the keys of the previous run, and ends the search if it finds somebody else's key. */
   async reset(): Promise<void> {
     this.onCommand = undefined;
     for (const session of this.#watches.keys()) await this.drop(session);
@@ -71,6 +73,7 @@ export class RedisServer {
     );
   }
 
+  /** Deletes the keys of the last run, and closes the connections. */
   async close(): Promise<void> {
     this.#isClosed = true;
     try {
@@ -154,6 +157,7 @@ export class RedisServer {
     if (connection) await this.#expect(connection, { name: 'UNWATCH', args: [] });
   }
 
+  /** Returns the state of every key, or an empty list if the server refuses the script. */
   async describeKeys(): Promise<KeyState[]> {
     const reply = await this.#send(this.#main, DESCRIBE_KEYS);
     // If the server doesn't allow the script's commands, the report only loses some details.

@@ -19,6 +19,7 @@ const MAX_WRAPPED_ARGUMENTS = 3000;
 const ONLY_UPDATES = /^((IN|DE)CR(BY)?|H(M?SET|INCRBY)|[LR]PUSH|[SZ]ADD|ZINCRBY|APPEND)$/;
 const UNKNOWN_SHA = '0'.repeat(40);
 
+/** Rewrites commands so that they use the simulated time, and tracks the run's keys and scripts. */
 export class Translator {
   readonly #catalogue: Catalogue;
   /** The wrapped source of each script that has compiled during the search, by its own hash. */
@@ -46,16 +47,19 @@ export class Translator {
     return [...this.#ownKeys.values()];
   }
 
+  /** Forgets the keys and the scripts of the previous run. */
   reset(): void {
     this.loadedScripts.clear();
     this.#ownKeys.clear();
   }
 
+  /** Records the keys that a command has created and removed. */
   noteKeys(created: Buffer[], removed: Buffer[]): void {
     for (const key of created) this.#ownKeys.set(idOf(key), key);
     for (const key of removed) this.#ownKeys.delete(idOf(key));
   }
 
+  /** Returns the commands to send in place of a client's command, and how to read their replies. */
   async translate(command: RawCommand): Promise<Translation> {
     this.#check(command);
     if (!this.#catalogue.knows(command)) await this.#catalogue.learn(command);

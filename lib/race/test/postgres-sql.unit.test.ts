@@ -31,7 +31,7 @@ test('names, strings and comments do not change what a query reads and writes', 
   }
 });
 
-test('a write that had a commit step in ff20d2e still has one, so saved orderings replay', () => {
+test('a write that had a commit step in 0.2.0 still has one, so saved orderings replay', () => {
   for (const sql of [
     'UPDATE t SET n = extract(epoch FROM now())',
     'UPDATE t SET n = 1 WHERE owner IS DISTINCT FROM $1',

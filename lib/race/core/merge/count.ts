@@ -27,6 +27,7 @@ export class PathCounter {
     this.#sometimes = Object.keys(settings.sometimes);
   }
 
+  /** Returns the totals of all the orderings that continue from a visit, and caches them. */
   totalsFrom(visit: Visit): Totals {
     const key = this.#keyOf(visit);
     let totals = this.#known.get(key);

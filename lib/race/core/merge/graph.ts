@@ -65,6 +65,7 @@ export class Graph {
     await this.play([]);
   }
 
+  /** Returns the possible moves at a visit. There are none at the end of a run. */
   movesAt(visit: Visit): Move<ClientState>[] {
     return visit.node.happened ? [] : movesAt(this.#positionOf(visit));
   }

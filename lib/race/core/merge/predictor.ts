@@ -24,6 +24,7 @@ export class Predictor {
 
   constructor(private readonly hasInvariants: boolean) {}
 
+  /** Remembers the two halves of a move that has been played, if they can be separated. */
   learn(from: State, move: StoredMove, { state: to, reply, checkedAtMs }: Observation): void {
     if (to.failure || !to.hasStarted) return;
     if (this.hasInvariants) this.#accepted.add(viewOf(to, checkedAtMs));

@@ -20,6 +20,7 @@ export interface MergedOutcome extends RaceProgress {
   failing?: Run;
 }
 
+/** Covers every ordering by exploring each distinct state once. */
 export class MergedSearch {
   readonly #graph: Graph;
   #walk?: Walk;
@@ -43,7 +44,11 @@ export class MergedSearch {
     return { states: size, runs: before, guardRuns: runs - before };
   }
 
-  /** @throws CannotMerge if the program turns out to depend on more than its states describe */
+  /**
+   * Explores the graph of states, and returns the counts and the simplest failure.
+   *
+   * @throws CannotMerge if the program turns out to depend on more than its states describe
+   */
   async explore(): Promise<MergedOutcome> {
     const { environment } = this;
     const graph = this.#graph;

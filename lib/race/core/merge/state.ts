@@ -36,6 +36,7 @@ export class CannotMerge extends Error {}
 
 const budgetKeys = new WeakMap<Budget, string>();
 
+/** Returns a text that is equal for two states only if they can be merged. */
 export function keyOf(state: State): string {
   const { clients, resources, nowMs, budget, hasStarted, draws, failure } = state;
   let budgetKey = budgetKeys.get(budget);
@@ -66,6 +67,7 @@ export function isWaiting({ isSent, reply }: PendingCall): boolean {
   return isSent && !reply;
 }
 
+/** Returns whether any request is waiting at a resource, for example for a lock. */
 export function hasWaiters({ clients }: State): boolean {
   return clients.some(({ calls }) => calls.some(isWaiting));
 }

@@ -49,6 +49,7 @@ export class Tracker implements RunObserver {
     };
   }
 
+  /** Notes which resources the move can change. */
   beforeMove({ name, action }: Move<Client>): void {
     const { client } = action;
     const waiting = this.#resourcesWithWaiters();
@@ -67,6 +68,7 @@ export class Tracker implements RunObserver {
     else this.#touched = [call.resource];
   }
 
+  /** Reads the new state of the resources that the move can have changed. */
   async afterMove(move?: Move<Client>): Promise<void> {
     const { run, environment } = this;
     this.checkedAtMs = run.nowMs;
@@ -93,6 +95,7 @@ export class Tracker implements RunObserver {
     }
   }
 
+  /** Returns a text that covers everything which determines the reply to a call. */
   causeOfReply(call: Call): string {
     return this.#cause(this.#names.indexOf(call.resource));
   }
