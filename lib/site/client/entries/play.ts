@@ -48,10 +48,10 @@ function act(action: string): void {
 }
 
 function gameAfter(action: string, game: Game): Game | undefined {
-  if (action in LEVELS) return { ...game, storage: action as Fencing, word: '' };
-  if (action in movesOf(game)) return { ...game, word: game.word + action };
-  if (action === 'undo') return { ...game, word: game.word.slice(0, -1) };
-  if (action === 'restart' || action === 'again') return { ...game, word: '' };
+  if (action in LEVELS) return { ...game, storage: action as Fencing, ordering: '' };
+  if (action in movesOf(game)) return { ...game, ordering: game.ordering + action };
+  if (action === 'undo') return { ...game, ordering: game.ordering.slice(0, -1) };
+  if (action === 'restart' || action === 'again') return { ...game, ordering: '' };
   if (action === 'replay') return { ...game, storage: nextLevel(game)! };
   return undefined;
 }

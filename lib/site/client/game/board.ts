@@ -40,21 +40,21 @@ const LEVEL_RULES: Record<Fencing, string> = {
 /** Returns the game as HTML. The id of each button names the action that it performs. */
 export function drawBoard(board: Board): string {
   const { game, showsOdds } = board;
-  const { storage, steps, word } = game;
+  const { storage, steps, ordering } = game;
   const { rows, lostUpdate } = traceOf(game);
   const last = rows.at(-1);
-  const disabled = word ? '' : ' disabled';
+  const disabled = ordering ? '' : ' disabled';
   const ownSteps = steps ? `, steps: ['${steps.join("', '")}']` : '';
   return typeset(`
 ${RULES}
 <p class="levels">Level: ${levels(game)}</p>
 <p class="par">${LEVEL_RULES[storage]}</p>
 <div class="next" role="status"><span class="unseen">${last ? escape(`${last.who} ${last.says}`) : ''}</span>${isOver(game) ? ending(board) : moves(board)}</div>
-<p class="word">${beads(word + (lostUpdate ? '*' : ''))}
+<p class="word">${beads(ordering + (lostUpdate ? '*' : ''))}
 <span><button id="undo"${disabled}>Undo</button> <button id="restart"${disabled}>Restart</button></span></p>
 <div class="result">${drawRunOnPage({ rows, lanes: ['lock', 'A', 'B', 'storage'] })}</div>
 <p class="par">${par(game)} <label><input type="checkbox" id="odds"${showsOdds ? ' checked' : ''}> Show the odds</label></p>
-<p class="par as-code">To repeat this run in a lesson, use <code>runOrdering('${word}', { storage: '${storage}'${escape(ownSteps)} })</code></p>`);
+<p class="par as-code">To repeat this run in a lesson, use <code>runOrdering('${ordering}', { storage: '${storage}'${escape(ownSteps)} })</code></p>`);
 }
 
 function levels(game: Game): string {
@@ -68,7 +68,7 @@ function levels(game: Game): string {
 /** Returns a button for each possible step. Its background can show the odds of a lost update. */
 function moves({ game, showsOdds }: Board): string {
   const buttons = Object.entries(movesOf(game)).map(([letter, says]) => {
-    const { lost, of } = oddsOf({ ...game, word: game.word + letter });
+    const { lost, of } = oddsOf({ ...game, ordering: game.ordering + letter });
     const odds = showsOdds ? `<small>${lost} of ${of} orderings lose an update</small>` : '';
     const style = showsOdds ? ` style="--odds: ${(lost / of) * 100}%"` : '';
     const who = letter === 'P' ? '' : `<b class="${letter}">${letter}</b> `;
@@ -96,8 +96,8 @@ function verdict({ game, isReplay }: Board): string {
   }
   const balance = `The balance is ${finalBalance} instead of 160.`;
   if (isReplay) return `Your ordering wins this level too. ${balance}`;
-  const what = playedIn(game).includes(game.word) ? 'You won' : 'An update was lost';
-  return `${what} in ${game.word.length} steps. ${balance}`;
+  const what = playedIn(game).includes(game.ordering) ? 'You won' : 'An update was lost';
+  return `${what} in ${game.ordering.length} steps. ${balance}`;
 }
 
 function par(game: Game): string {

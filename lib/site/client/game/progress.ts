@@ -9,13 +9,13 @@ export function playedIn(game: Game): string[] {
 
 /** Saves the ordering of a finished game. */
 export function rememberPlayed(game: Game): void {
-  store.set(keyOf(game), { orderings: [...new Set([...playedIn(game), game.word])] });
+  store.set(keyOf(game), { orderings: [...new Set([...playedIn(game), game.ordering])] });
 }
 
 /** Returns the orderings with which the player has lost an update, and so won, on a level. */
 export function winsAgainst(storage: Fencing, { steps }: Game): string[] {
-  const rules = { storage, steps, word: '' };
-  return playedIn(rules).filter((word) => traceOf({ ...rules, word }).lostUpdate);
+  const rules = { storage, steps, ordering: '' };
+  return playedIn(rules).filter((ordering) => traceOf({ ...rules, ordering }).lostUpdate);
 }
 
 /** Returns the link to the game as the player left it, or '' if they haven't played. */
@@ -26,4 +26,4 @@ export function rememberPosition(game: Game): void {
   store.set('game', { link: linkOf(game) });
 }
 
-const keyOf = (game: Game) => `game:${linkOf({ ...game, word: '' })}`;
+const keyOf = (game: Game) => `game:${linkOf({ ...game, ordering: '' })}`;

@@ -14,9 +14,9 @@ import {
   traceOf,
 } from './rules';
 
-const RULES = [...Object.keys(LEVELS), 'NONE,,acquire,read,check,write'].map((rules) =>
-  openGame(`#${rules}`),
-);
+/** A fourth step multiplies the orderings, so only `test:all` plays that variant. */
+const VARIANTS = process.env.LEASE_LAB_TEST_ALL ? ['NONE,,acquire,read,check,write'] : [];
+const RULES = [...Object.keys(LEVELS), ...VARIANTS].map((rules) => openGame(`#${rules}`));
 
 for (const rules of RULES) {
   const { letters } = accountWorld(rules);
@@ -27,7 +27,7 @@ for (const rules of RULES) {
     const games = positions.filter(isOver);
     assert.equal(games.length, countOrderings(letters));
     for (const game of games) {
-      const run = runOrdering(game.word, rules);
+      const run = runOrdering(game.ordering, rules);
       assert.deepEqual(traceOf(game).rows, run.rows);
       const [, link] = /play\.html(#[^"]+)/.exec(timeline(run).html) ?? [];
       assert.deepEqual(link && openGame(link), run.lostUpdate ? game : undefined);
@@ -35,19 +35,19 @@ for (const rules of RULES) {
   });
 
   test(`${name}: the odds of every move are what playing all orderings gives`, () => {
-    const words = [...orderings(letters)];
-    const losses = words.filter((word) => runOrdering(word, rules).lostUpdate);
+    const all = [...orderings(letters)];
+    const losses = all.filter((ordering) => runOrdering(ordering, rules).lostUpdate);
     for (const game of positions) {
-      const begins = (word: string) => word.startsWith(game.word);
-      const expected = { lost: losses.filter(begins).length, of: words.filter(begins).length };
-      assert.deepEqual(oddsOf(game), expected, game.word);
+      const begins = (ordering: string) => ordering.startsWith(game.ordering);
+      const expected = { lost: losses.filter(begins).length, of: all.filter(begins).length };
+      assert.deepEqual(oddsOf(game), expected, game.ordering);
     }
   });
 
   test(`${name}: no game is lost in fewer steps than the game says`, () => {
     const lost = positions.filter((game) => traceOf(game).lostUpdate);
-    const steps = Math.min(...lost.map(({ word }) => word.length));
-    const ways = lost.filter(({ word }) => word.length === steps).length;
+    const steps = Math.min(...lost.map(({ ordering }) => ordering.length));
+    const ways = lost.filter(({ ordering }) => ordering.length === steps).length;
     assert.deepEqual(shortestLoss(rules), ways > 0 ? { steps, ways } : undefined);
   });
 }
@@ -64,6 +64,6 @@ test('a link that was cut off opens a game, too', () => {
 function* positionsAfter(game: Game): Generator<Game> {
   yield game;
   for (const letter in movesOf(game)) {
-    yield* positionsAfter({ ...game, word: game.word + letter });
+    yield* positionsAfter({ ...game, ordering: game.ordering + letter });
   }
 }

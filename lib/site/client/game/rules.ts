@@ -23,7 +23,7 @@ export const LEVELS: Record<Fencing, string> = {
 export interface Game {
   storage: Fencing;
   steps?: readonly Step[];
-  word: string;
+  ordering: string;
 }
 
 /**
@@ -31,24 +31,24 @@ export interface Game {
  * each client's steps may follow the ordering, separated by commas.
  */
 export function openGame(link: string): Game {
-  const [storage, word = '', ...steps] = link.slice(1).split(',');
+  const [storage, ordering = '', ...steps] = link.slice(1).split(',');
   const game: Game = {
     storage: Object.hasOwn(LEVELS, storage) ? (storage as Fencing) : 'NONE',
-    word: '',
+    ordering: '',
   };
   if (steps.length > 0) game.steps = steps as Step[];
   try {
-    for (const letter of word) if (letter in movesOf(game)) game.word += letter;
+    for (const letter of ordering) if (letter in movesOf(game)) game.ordering += letter;
     oddsOf(game);
     return game;
   } catch {
-    return { storage: 'NONE', word: '' }; // The link was cut off, so its steps make no sense.
+    return { storage: 'NONE', ordering: '' }; // The link was cut off, so its steps make no sense.
   }
 }
 
 /** Returns the URL fragment from which `openGame` restores a game. */
-export const linkOf = ({ storage, word, steps = [] }: Game): string =>
-  `#${[storage, word, ...steps]}`;
+export const linkOf = ({ storage, ordering, steps = [] }: Game): string =>
+  `#${[storage, ordering, ...steps]}`;
 
 /** Returns the level after this game's level, or undefined after the last one. */
 export function nextLevel({ storage }: Game): Fencing | undefined {
@@ -58,7 +58,7 @@ export function nextLevel({ storage }: Game): Fencing | undefined {
 
 /** Returns the run so far. Once the player has no move left, it includes the run's final events. */
 export function traceOf(game: Game): Trace<LockOrStorage> {
-  return isOver(game) ? runOrdering(game.word, game) : runOf(game, []).trace();
+  return isOver(game) ? runOrdering(game.ordering, game) : runOf(game, []).trace();
 }
 
 /** Returns a description of each possible next move, by its letter. */
@@ -99,10 +99,10 @@ export function oddsOf(game: Game): { lost: number; of: number } {
  * returns undefined if the rules prevent lost updates.
  */
 export function shortestLoss(rules: Game): { steps: number; ways: number } | undefined {
-  let games = [{ ...rules, word: '', ways: 1 }];
+  let games = [{ ...rules, ordering: '', ways: 1 }];
   for (let steps = 1; games.length > 0; steps += 1) {
     games = games.flatMap((game) =>
-      Object.keys(movesOf(game)).map((letter) => ({ ...game, word: game.word + letter })),
+      Object.keys(movesOf(game)).map((letter) => ({ ...game, ordering: game.ordering + letter })),
     );
     const ways = sumBy(games, (game) => (runOf(game).lostUpdate ? game.ways : 0));
     if (ways > 0) return { steps, ways };
@@ -115,8 +115,8 @@ export function shortestLoss(rules: Game): { steps: number; ways: number } | und
 
 function runOf(game: Game, rows?: TraceRow<LockOrStorage>[]): AccountRun {
   const run = new AccountRun(game, rows);
-  for (const letter of game.word) run.step(letter);
+  for (const letter of game.ordering) run.step(letter);
   return run;
 }
 
-const leftIn = (game: Game) => lettersLeft(accountWorld(game).letters, game.word);
+const leftIn = (game: Game) => lettersLeft(accountWorld(game).letters, game.ordering);
