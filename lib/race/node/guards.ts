@@ -82,7 +82,7 @@ function isBlockedWrite(socket: Socket): boolean {
   return noteEscape('writes to a connection of its own', ADVICE.socket);
 }
 
-/** Prevents a client from starting a process. */
+/** Prevents a client from starting a process, or sending a message to a worker thread. */
 export function guardProcesses(patches: Patches): void {
   // Without its handle, the object ignores `kill`, which would otherwise signal process id 0.
   const blockSpawn = blockEscape('starts a process', ADVICE.process, (child) => {
