@@ -8,7 +8,7 @@ import { buildSync } from 'esbuild';
 import { race, type RaceProgress } from '..';
 import { startKernel } from '../../kernel/test/kernel';
 import { launchBrowser, needsBrowser } from '../../test/needs';
-import { lostUpdate, requests, shared } from './counter';
+import { lostUpdate } from './counter';
 
 const lib = resolve(__dirname, '../../..');
 
@@ -20,12 +20,6 @@ test('the entry loads nothing else of the course, and no driver', () => {
     files.filter((file) => !file.startsWith(entry) && !file.includes('/lodash/')),
     [],
   );
-});
-
-test('3 clients of 4 requests have 34,650 orderings', async () => {
-  const clients = { A: requests(4), B: requests(4), C: requests(4) };
-  const { orderings } = await race({ shared, clients, maxMs: Infinity, onProgress() {} });
-  assert.equal(orderings, 34_650);
 });
 
 test('a long search shows its progress', async () => {

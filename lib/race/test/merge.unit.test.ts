@@ -117,11 +117,9 @@ test('merged and unmerged searches of random programs give the same result', asy
     seen[plain.counterexample ? 'failures' : 'passes'] += 1;
     if (merged.runs * 2 < plain.orderings) seen.savings += 1;
   });
-  await fc.assert(property, {
-    seed: 1,
-    numRuns: 50,
-  });
-  assert.ok(Math.min(...Object.values(seen)) >= 8, JSON.stringify(seen));
+  const [numRuns, minSeen] = process.env.LEASE_LAB_TEST_ALL ? [50, 8] : [18, 3];
+  await fc.assert(property, { seed: 1, numRuns });
+  assert.ok(Math.min(...Object.values(seen)) >= minSeen, JSON.stringify(seen));
 });
 
 test('a pass says how many runs were played, and what the rest relies on', async () => {

@@ -22,22 +22,6 @@ export function testEditor(site: Site): void {
     assert.equal(await textOf(cell), `// one\n// two\n${stub}`);
   });
 
-  test('tabbing through a cell leaves it as it is', async () => {
-    const page = await site.open(EXERCISE);
-    await page.route('**/type-worker.js', (route) => route.abort());
-    const cell = page.locator('.cell').first();
-    const before = await textOf(cell);
-    for (const _ of ['while the editor loads', 'once it is there']) {
-      await page.getByRole('link', { name: 'Search' }).press('Tab');
-      await cell.locator('.cm-content:focus').waitFor();
-      await page.keyboard.press('Tab');
-      assert.equal(await textOf(cell), before);
-    }
-    await cell.locator('.cm-line').first().click();
-    await page.keyboard.press('Tab');
-    assert.equal(await textOf(cell), `  ${before}`);
-  });
-
   test('the editor indents, comments, undoes, completes, explains and marks errors', async () => {
     const page = await site.open(EXERCISE);
     const { keyboard } = page;
@@ -102,5 +86,24 @@ export function testEditor(site: Site): void {
     await type(cell, '5_000 + 678');
     await page.keyboard.press('Shift+Enter');
     await cell.getByText('5678').waitFor();
+  });
+}
+
+/** Tests moving through a page with the keyboard. */
+export function testEditorInFull(site: Site): void {
+  test('tabbing through a cell leaves it as it is', async () => {
+    const page = await site.open(EXERCISE);
+    await page.route('**/type-worker.js', (route) => route.abort());
+    const cell = page.locator('.cell').first();
+    const before = await textOf(cell);
+    for (const _ of ['while the editor loads', 'once it is there']) {
+      await page.getByRole('link', { name: 'Search' }).press('Tab');
+      await cell.locator('.cm-content:focus').waitFor();
+      await page.keyboard.press('Tab');
+      assert.equal(await textOf(cell), before);
+    }
+    await cell.locator('.cm-line').first().click();
+    await page.keyboard.press('Tab');
+    assert.equal(await textOf(cell), `  ${before}`);
   });
 }

@@ -17,6 +17,22 @@ export function testGame(site: Site): void {
     await page.getByRole('button', { name: 'A reads' }).waitFor();
   });
 
+  test('inside a lesson, the game states its goal and its rules', async () => {
+    const page = await site.open('notebooks/03-the-paused-holder.html');
+    await page.locator('iframe').scrollIntoViewIfNeeded();
+    const game = page.frameLocator('iframe').locator('.game:has(button)');
+    assert.match(await game.innerText(), /Your goal is to cause a lost update[^]*lease expires/);
+  });
+
+  test('the saved cell of the game asks to be run, and not for a command', () => {
+    const { html, text } = playScheduler();
+    assert.match(text, /^Run this cell/);
+    assert.doesNotMatch(text + html.replace(/<script>.*<\/script>/s, ''), /npm/);
+  });
+}
+
+/** Tests the later levels, and the ways to reach the game from a lesson. */
+export function testGameInFull(site: Site): void {
   test('a win is replayed against the next storage, and the game remembers how far you got', async () => {
     const page = await site.open('play.html');
     await page.keyboard.type('AAPBBBA');
@@ -43,19 +59,6 @@ export function testGame(site: Site): void {
     const page = await site.open('notebooks/00-start-here.html');
     await page.getByRole('link', { name: 'Play this run' }).first().click();
     await page.getByText('An update was lost in').waitFor();
-  });
-
-  test('inside a lesson, the game states its goal and its rules', async () => {
-    const page = await site.open('notebooks/03-the-paused-holder.html');
-    await page.locator('iframe').scrollIntoViewIfNeeded();
-    const game = page.frameLocator('iframe').locator('.game:has(button)');
-    assert.match(await game.innerText(), /Your goal is to cause a lost update[^]*lease expires/);
-  });
-
-  test('the saved cell of the game asks to be run, and not for a command', () => {
-    const { html, text } = playScheduler();
-    assert.match(text, /^Run this cell/);
-    assert.doesNotMatch(text + html.replace(/<script>.*<\/script>/s, ''), /npm/);
   });
 
   test('a lesson stays where the reader is when its game loads', async () => {

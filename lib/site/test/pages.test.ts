@@ -1,25 +1,14 @@
-// These suites share one build and one browser.
+// These suites share one build and one browser. Rarer cases are in `pages.long.test.ts`.
 import { describe } from 'node:test';
 import { needsBrowser } from '../../test/needs';
-import { testCells } from './cells';
 import { testEditor } from './editor';
 import { testGame } from './game';
 import { testLook } from './look';
 import { testReading } from './reading';
 import { testSavedWork } from './saved-work';
-import { testSearch } from './search';
 import { Site } from './site';
 
 describe('the pages', needsBrowser, () => {
   const site = new Site();
-  const suites = [
-    testReading,
-    testSearch,
-    testLook,
-    testEditor,
-    testCells,
-    testSavedWork,
-    testGame,
-  ];
-  for (const suite of suites) suite(site);
+  for (const suite of [testReading, testLook, testEditor, testSavedWork, testGame]) suite(site);
 });

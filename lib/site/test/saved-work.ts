@@ -10,16 +10,16 @@ const RIGHT = "const scenario1: Ending = { finalBalance: 150, refused: 'nothing'
 const first = (page: Page) => cellOf(page, 'ts-const-scenario1-ending');
 const second = (page: Page) => cellOf(page, 'ts-const-scenario2-ending');
 
-export function testSavedWork(site: Site): void {
-  /** TypeScript takes a second to start, and saving doesn't need it. */
-  async function openWithoutTypes() {
-    const page = await site.open(`${NAME}.html`);
-    await page.context().route('**/type-worker.js', (route) => route.abort());
-    return page;
-  }
+/** TypeScript takes a second to start, and saving doesn't need it. */
+async function openWithoutTypes(site: Site): Promise<Page> {
+  const page = await site.open(`${NAME}.html`);
+  await page.context().route('**/type-worker.js', (route) => route.abort());
+  return page;
+}
 
+export function testSavedWork(site: Site): void {
   test('a reset can be undone, also after a reload', async () => {
-    const page = await openWithoutTypes();
+    const page = await openWithoutTypes(site);
     const stub = await textOf(first(page));
     await type(first(page), RIGHT);
     await button(first(page), 'Reset').click();
@@ -27,19 +27,6 @@ export function testSavedWork(site: Site): void {
     await page.reload();
     await button(first(page), 'Undo reset').click();
     assert.equal(await textOf(first(page)), RIGHT);
-  });
-
-  test('two tabs keep and show each other’s answers', async () => {
-    const page = await openWithoutTypes();
-    const other = await page.context().newPage();
-    await other.goto(site.url(NAME)); // some hosts leave out .html
-    await type(first(page), '// from one tab');
-    await type(second(other), '// from the other');
-    await first(other).getByText('// from one tab').waitFor();
-    await second(page).getByText('// from the other').waitFor();
-    await page.reload();
-    assert.equal(await textOf(first(page)), '// from one tab');
-    assert.equal(await textOf(second(page)), '// from the other');
   });
 
   const STORAGES = {
@@ -50,7 +37,7 @@ export function testSavedWork(site: Site): void {
   };
   for (const [state, script] of Object.entries(STORAGES)) {
     test(`with a ${state} storage, the page works, warns, and hands over the work`, async () => {
-      const page = await openWithoutTypes();
+      const page = await openWithoutTypes(site);
       await page.addInitScript(script);
       await page.reload();
       await type(first(page), RIGHT);
@@ -69,8 +56,49 @@ export function testSavedWork(site: Site): void {
     });
   }
 
+  test('a draft of release 0.1.0 opens and is graded, and its ✓ lasts as long as it is right', async () => {
+    const page = await site.open('play.html');
+    const record = [
+      `lease-lab ${BASE}${NAME}.html`,
+      JSON.stringify({ 'ts-const-scenario1-ending': RIGHT }),
+    ];
+    await page.evaluate(([key, value]) => localStorage.setItem(key, value), record);
+    await page.goto(site.url(`${NAME.replace('exercises', 'solutions')}.html`));
+    await page.getByText('1 of 10 points').waitFor();
+    const handedIn = await download(page, 'Download your exercise', site.directory);
+    assert.ok(readFileSync(handedIn, 'utf8').includes(RIGHT));
+
+    await page.goto(site.url(`${NAME}.html`));
+    assert.equal(await textOf(first(page)), RIGHT);
+    const tick = page.getByText('Right.', { exact: true });
+    await tick.waitFor();
+    for (const broken of [RIGHT.replace('Ending', 'string'), '// deleted']) {
+      await type(first(page), broken);
+      await tick.waitFor({ state: 'detached' });
+      await page.getByText(': 0 of 10 points').waitFor();
+      await type(first(page), RIGHT);
+      await tick.waitFor();
+    }
+  });
+}
+
+/** Tests the rarer ways to lose work: a second tab, and updates of the course. */
+export function testSavedWorkInFull(site: Site): void {
+  test('two tabs keep and show each other’s answers', async () => {
+    const page = await openWithoutTypes(site);
+    const other = await page.context().newPage();
+    await other.goto(site.url(NAME)); // some hosts leave out .html
+    await type(first(page), '// from one tab');
+    await type(second(other), '// from the other');
+    await first(other).getByText('// from one tab').waitFor();
+    await second(page).getByText('// from the other').waitFor();
+    await page.reload();
+    assert.equal(await textOf(first(page)), '// from one tab');
+    assert.equal(await textOf(second(page)), '// from the other');
+  });
+
   test('after an update, a changed stub is announced, and the text of a cell that is gone is shown', async () => {
-    const page = await openWithoutTypes();
+    const page = await openWithoutTypes(site);
     await type(first(page), RIGHT);
     await type(second(page), '// <b>mine');
     await page.route(`**/${NAME}.html`, async (route) => {
@@ -109,30 +137,5 @@ export function testSavedWork(site: Site): void {
     ]);
     const file = await download(page, 'Download this notebook', site.directory);
     assert.match(readFileSync(file, 'utf8'), /typed in 0.1.0[^]*typed in 0.2.0/);
-  });
-
-  test('a draft of release 0.1.0 opens and is graded, and its ✓ lasts as long as it is right', async () => {
-    const page = await site.open('play.html');
-    const record = [
-      `lease-lab ${BASE}${NAME}.html`,
-      JSON.stringify({ 'ts-const-scenario1-ending': RIGHT }),
-    ];
-    await page.evaluate(([key, value]) => localStorage.setItem(key, value), record);
-    await page.goto(site.url(`${NAME.replace('exercises', 'solutions')}.html`));
-    await page.getByText('1 of 10 points').waitFor();
-    const handedIn = await download(page, 'Download your exercise', site.directory);
-    assert.ok(readFileSync(handedIn, 'utf8').includes(RIGHT));
-
-    await page.goto(site.url(`${NAME}.html`));
-    assert.equal(await textOf(first(page)), RIGHT);
-    const tick = page.getByText('Right.', { exact: true });
-    await tick.waitFor();
-    for (const broken of [RIGHT.replace('Ending', 'string'), '// deleted']) {
-      await type(first(page), broken);
-      await tick.waitFor({ state: 'detached' });
-      await page.getByText(': 0 of 10 points').waitFor();
-      await type(first(page), RIGHT);
-      await tick.waitFor();
-    }
   });
 }
