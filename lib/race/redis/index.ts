@@ -82,7 +82,7 @@ function checkArguments(address: URL, setUp: unknown, options: RedisOptions): vo
   const database = address.pathname.slice(1);
   if (/\D/.test(database))
     throw new RaceError(
-      `The URL names the Redis database '${database}', which isn't a number. End the URL with a number, such as /9.`,
+      `A Redis database has a number, not '${database}'. End the URL with a number, such as /9.`,
     );
   if (setUp && typeof setUp !== 'function') {
     throw new RaceError(
