@@ -1,17 +1,17 @@
 // The part of `race` that needs nothing of Node.
 export { clientState } from './core/client-state';
-export { ConnectionLost, RaceError } from './core/errors';
+export { RaceError } from './core/errors';
+export { ConnectionLost, type RaceFaults } from './core/faults';
 export type {
   HeldLock as RaceHeldLock,
   Inspector as RaceInspector,
   Read as RaceRead,
   Snapshot as RaceSnapshot,
-} from './core/inspection';
+} from './core/resource';
 export { inMemory, type Remote, type RemoteMethod } from './core/in-memory';
 export type {
   NoInference,
   RaceClient,
-  RaceFaults,
   RaceHandles,
   RaceOptions,
   RaceProperty,

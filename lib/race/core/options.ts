@@ -1,4 +1,5 @@
 import { RaceError } from './errors';
+import type { RaceFaults } from './faults';
 import { count, formatValue } from './format';
 import type { RaceResource } from './resource';
 import type { RaceOutcome, RaceProgress } from './result';
@@ -32,34 +33,14 @@ export interface RaceOptions<Shared extends RaceShared = RaceShared> {
   maxOrderings?: number;
   /** The most states that a search with `merge` may store. 1,000,000 by default. */
   maxStates?: number;
-  /** Of one run. 200 by default. */
+  /** The most steps in one run. 200 by default. */
   maxSteps?: number;
-  /** Real time for the whole search. 60,000 by default. */
+  /** The most real time that the whole search may take, in ms. 60,000 by default. */
   maxMs?: number;
   /** Called every five seconds. By default, it prints a line to the standard error stream. */
   onProgress?(progress: RaceProgress): void;
   /** Ends the search, which then rejects with the signal's reason. */
   signal?: AbortSignal;
-}
-
-/** How often each fault may happen in one run, for all clients together. */
-export interface RaceFaults {
-  /** The length of each pause, in ms. Time passes, and no client runs. */
-  pauses?: readonly number[];
-  /** A request or its reply is lost, and the client gets a `ConnectionLost`. */
-  lost?: number;
-  /** A request takes effect, and its reply arrives in a later step. */
-  late?: number;
-  /** The client gets a `ConnectionLost`, but its request still takes effect at some later step. */
-  delayed?: number;
-  /** Each offset, in ms, is added to one client's `Date` for a whole run. It may be negative. */
-  skew?: readonly number[];
-  /** Requests take so long that the next timer fires first. 1 by default. */
-  slow?: number;
-  /** A client stops for good, and no `finally` runs. */
-  crashes?: number;
-  /** A client's PostgreSQL connections die. It goes on, and notices when it next uses one. */
-  disconnects?: number;
 }
 
 export type RaceShared = Record<string, RaceResource>;
@@ -169,8 +150,14 @@ function checkParticipants({ shared, clients }: Settings): void {
       `shared.${name} must come from inMemory, onRedis, onPostgres or clientState.`,
     );
   }
-  if (Object.keys(shared).length === 0) throw new RaceError('There is nothing under shared.');
-  if (Object.keys(clients).length === 0) throw new RaceError('There is nothing under clients.');
+  if (Object.keys(shared).length === 0)
+    throw new RaceError(
+      'There is nothing under shared. Add what the clients share, such as inMemory(…).',
+    );
+  if (Object.keys(clients).length === 0)
+    throw new RaceError(
+      'There is nothing under clients. Add a function for each client, such as { A: deposit }.',
+    );
   for (const name of Object.keys(clients)) {
     if (/^[A-Z]$/.test(name) && name !== 'P' && name !== 'T') continue;
     reject("A client's name", 'one capital letter other than P and T', name);

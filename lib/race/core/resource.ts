@@ -1,5 +1,5 @@
 // The contract between the scheduler and what clients share.
-import type { Inspector } from './inspection';
+import { formatValue, shorten } from './format';
 
 /** Something that clients share. Clients use it through a `Handle`, properties through a `View`. */
 export interface RaceResource<Handle = unknown, View = unknown> {
@@ -47,13 +47,13 @@ export interface OpenResource<Handle = unknown, View = unknown> {
   afterRun?(): void;
   /** Called when the search ends, for findings that can only be judged after all runs. */
   findings?(): { gaps: string[]; warnings: string[] };
-  /** May be called in the middle of a request. */
+  /** Releases the resource when the search ends, which may be in the middle of a request. */
   close(): Promise<void>;
 }
 
 export interface Access<Handle = unknown> {
   handle: Handle;
-  /** For servers whose locks end with the connection. */
+  /** Controls the client's sessions, on a server whose locks end with the connection. */
   sessions?: { areOpen(): boolean; drop(): Promise<void> };
   /** Describes what the client waits for inside the handle, such as 'a connection from its pool'. */
   waitsFor?(): string | undefined;
@@ -66,7 +66,10 @@ export interface Access<Handle = unknown> {
 export type Reply<Value = unknown> = { value: Value } | { error: unknown };
 
 export interface Request<Value = unknown> {
-  /** The same whenever the run is repeated, so without arguments, which may be random tokens. */
+  /**
+   * Names the request. It must be the same in a repeated run, so it has no arguments, which may be
+   * random.
+   */
   command: string;
   /** Requests on one connection keep their order. */
   connection?: object;
@@ -77,7 +80,7 @@ export interface Request<Value = unknown> {
   send(answer: (reply: Reply<Value>) => void): Promise<void>;
   /** Hands the reply to the client's code. */
   deliver(reply: Reply<Value>): void;
-  /** What else happens when the request or its reply is lost. */
+  /** Called when the request or its reply is lost, to do what the broken connection would do. */
   dropConnection?(): Promise<void>;
   /**
    * Called for the fault `delayed`, just before the client gets its error. The client has given up
@@ -108,12 +111,82 @@ export interface Request<Value = unknown> {
   isRejection?(value: Value): boolean;
 }
 
-/** A `submit` for properties: it holds nothing back, and keeps the order. */
-export function sendAtOnce(): (request: Request) => void {
+/** Returns a `submit` for properties, which sends requests in order without holding any back. */
+function sendAtOnce(): (request: Request) => void {
   let previous = Promise.resolve();
   return (request) => {
     previous = previous
       .then(() => request.send(request.deliver))
       .catch((error: unknown) => request.deliver({ error }));
   };
+}
+
+// The optional part of a resource's contract, which lets a report explain a run. The search only
+// inspects the runs that it may show, so that all other runs stay fast.
+
+/** Observes one resource during one run, without changing what the clients see. */
+export interface Inspector {
+  /** Returns the resource's state after a step of `client`, and what that step wrote. */
+  afterStep(client?: string): Promise<Snapshot>;
+  /** Returns what properties have read since the previous call of either method. */
+  takeReads(): Read[];
+}
+
+export interface Snapshot {
+  /** The formatted fields of an object in memory. */
+  fields?: Record<string, string>;
+  /** The fields, keys or tables that the step wrote, even if it wrote the same value again. */
+  written: string[];
+  /** The fields, keys or tables for which the inspector can't tell whether the step wrote them. */
+  maybeWritten: string[];
+  locks?: HeldLock[];
+}
+
+export interface HeldLock {
+  name: string;
+  holder: string;
+  /** The simulated time of expiry, counted from the start of the run. */
+  expiresAtMs?: number;
+}
+
+/** A field that a property read, or a request that it sent. */
+export interface Read {
+  field?: string;
+  request?: string;
+  value: string;
+  /** The words that may name the fields, keys or tables that were read. */
+  names: string[];
+}
+
+/** Sends the requests of properties, and keeps them with their replies while it is switched on. */
+export class ReadLog {
+  isOn = false;
+  #reads: Read[] = [];
+
+  /** @param namesIn finds the words of a request that may name a key or a table */
+  constructor(private readonly namesIn: (request: string) => string[]) {}
+
+  /** Returns a `submit` for the client that properties use. */
+  createSubmit(): (request: Request) => void {
+    const submit = sendAtOnce();
+    return (request) => submit(this.isOn ? this.#logged(request) : request);
+  }
+
+  /** Returns the logged reads, and empties the log. */
+  take(): Read[] {
+    return this.#reads.splice(0);
+  }
+
+  #logged(request: Request): Request {
+    return {
+      ...request,
+      deliver: (reply) => {
+        const text = request.describe();
+        const value =
+          'value' in reply ? request.describeReply(reply.value) : formatValue(reply.error);
+        this.#reads.push({ request: shorten(text, 200), value, names: this.namesIn(text) });
+        request.deliver(reply);
+      },
+    };
+  }
 }

@@ -1,5 +1,4 @@
-import type { HeldLock, Inspector, Read } from './inspection';
-import type { OpenResource } from './resource';
+import type { HeldLock, Inspector, OpenResource, Read } from './resource';
 import type { RaceEvidence, RaceLockChange, RaceOutcome, RaceStep } from './result';
 
 type Views = Record<string, unknown>;
@@ -20,6 +19,7 @@ export class RunInspector {
 
   constructor(private readonly steps: RaceStep[]) {}
 
+  /** Begins to inspect each resource that supports it. */
   async start(resources: Map<string, OpenResource>): Promise<void> {
     for (const [name, resource] of resources) {
       const inspector = resource.inspect?.();

@@ -1,7 +1,6 @@
 import type { Redis, RedisOptions } from 'ioredis';
 import { RaceError } from '../core/errors';
-import { ReadLog } from '../core/inspection';
-import type { RaceResource, Request } from '../core/resource';
+import { type RaceResource, ReadLog, type Request } from '../core/resource';
 import { loadDriver, parseAddress } from '../node/driver';
 import { createClient } from './client';
 import type { Driver } from './connections';
@@ -81,7 +80,10 @@ export function onRedis(
 
 function checkArguments(address: URL, setUp: unknown, options: RedisOptions): void {
   const database = address.pathname.slice(1);
-  if (/\D/.test(database)) throw new RaceError(`A Redis database has a number, not '${database}'.`);
+  if (/\D/.test(database))
+    throw new RaceError(
+      `A Redis database has a number, not '${database}'. End the URL with a number, such as /9.`,
+    );
   if (setUp && typeof setUp !== 'function') {
     throw new RaceError(
       'The second argument of onRedis must be a function that writes the initial keys. ' +

@@ -1,6 +1,5 @@
 import { START_MS } from '../core/globals';
-import type { HeldLock, Inspector, Read, ReadLog, Snapshot } from '../core/inspection';
-import type { Reply } from '../core/resource';
+import type { HeldLock, Inspector, Read, ReadLog, Reply, Snapshot } from '../core/resource';
 import type { RawCommand } from './commands';
 import type { KeyState } from './keys';
 import type { RedisServer } from './server';
@@ -27,6 +26,7 @@ export class RedisInspector implements Inspector {
     server.onCommand = (command, reply) => this.#commands.push({ command, reply });
   }
 
+  /** Returns the keys that the step wrote, and the leases that are held. */
   async afterStep(client?: string): Promise<Snapshot> {
     const before = new Map([...this.#keys].filter(([, key]) => this.#isLive(key)));
     const live = (await this.server.describeKeys()).filter((key) => this.#isLive(key));
@@ -58,6 +58,7 @@ export class RedisInspector implements Inspector {
     return { written, maybeWritten, locks };
   }
 
+  /** Returns the commands that properties have sent since the last call. */
   takeReads(): Read[] {
     this.#commands = []; // These came from a property, so they don't belong to the next step.
     return this.log.take();

@@ -4,9 +4,8 @@ import { formatValue } from '../core/format';
 import { START_MS } from '../core/globals';
 import type { Reply, Scheduler } from '../core/resource';
 import { type BlockingPop, Waiters } from './blocking';
-import { fingerprintOf, type RawCommand } from './commands';
+import { fingerprintOf, type RawCommand, ScriptNames } from './commands';
 import { Connections, type Driver } from './connections';
-import { ScriptNames } from './describe';
 import { DESCRIBE_KEYS, HASH_KEYS, type KeyState, removeExpired, unparkKeys } from './keys';
 import { type Translation, Translator } from './translator';
 
@@ -52,10 +51,12 @@ export class RedisServer {
     });
   }
 
+  /** Connects, and checks that the database can be used. */
   async open(): Promise<void> {
     this.#main = await this.#connections.openFirst();
   }
 
+  /** Deletes the keys of the previous run, and ends the search if it finds somebody else's key. */
   async reset(): Promise<void> {
     this.onCommand = undefined;
     for (const session of this.#watches.keys()) await this.drop(session);
@@ -72,6 +73,7 @@ export class RedisServer {
     );
   }
 
+  /** Deletes the keys of the last run, and closes the connections. */
   async close(): Promise<void> {
     this.#isClosed = true;
     try {
@@ -155,6 +157,7 @@ export class RedisServer {
     if (connection) await this.#expect(connection, { name: 'UNWATCH', args: [] });
   }
 
+  /** Returns the state of every key, or an empty list if the server refuses the script. */
   async describeKeys(): Promise<KeyState[]> {
     const reply = await this.#send(this.#main, DESCRIBE_KEYS);
     // If the server doesn't allow the script's commands, the report only loses some details.

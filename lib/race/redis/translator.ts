@@ -1,8 +1,7 @@
 // Decides what the server is sent for each command of a client, and reads the client's reply from
 // the server's. Along the way it notes which keys and scripts belong to the current run.
 import type { Reply, Scheduler } from '../core/resource';
-import { Catalogue } from './catalogue';
-import { type Argument, isScript, type RawCommand, sha1 } from './commands';
+import { type Argument, Catalogue, isScript, type RawCommand, sha1 } from './commands';
 import { findExisting, parkKeys } from './keys';
 import { whyUnsupported } from './unsupported';
 import { DEPENDS_ON_TIME, type Envelope, wrapCommand, wrapScript } from './wrapper';
@@ -20,6 +19,7 @@ const MAX_WRAPPED_ARGUMENTS = 3000;
 const ONLY_UPDATES = /^((IN|DE)CR(BY)?|H(M?SET|INCRBY)|[LR]PUSH|[SZ]ADD|ZINCRBY|APPEND)$/;
 const UNKNOWN_SHA = '0'.repeat(40);
 
+/** Rewrites commands so that they use the simulated time, and tracks the run's keys and scripts. */
 export class Translator {
   readonly #catalogue: Catalogue;
   /** The wrapped source of each script that has compiled during the search, by its own hash. */
@@ -47,16 +47,19 @@ export class Translator {
     return [...this.#ownKeys.values()];
   }
 
+  /** Forgets the keys and the scripts of the previous run. */
   reset(): void {
     this.loadedScripts.clear();
     this.#ownKeys.clear();
   }
 
+  /** Records the keys that a command has created and removed. */
   noteKeys(created: Buffer[], removed: Buffer[]): void {
     for (const key of created) this.#ownKeys.set(idOf(key), key);
     for (const key of removed) this.#ownKeys.delete(idOf(key));
   }
 
+  /** Returns the commands to send in place of a client's command, and how to read their replies. */
   async translate(command: RawCommand): Promise<Translation> {
     this.#check(command);
     if (!this.#catalogue.knows(command)) await this.#catalogue.learn(command);

@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { unescape as decode } from 'node:querystring';
+import { slug } from 'github-slugger';
 
 const IMAGE_TYPES: Record<string, string | undefined> = {
   '.png': 'image/png',
@@ -16,11 +17,17 @@ export class Links {
   /** @param notebooks the files of the notebooks that have pages */
   constructor(private readonly notebooks: string[]) {}
 
-  /** @returns nothing if there's nothing to link to, as with a solution that's withheld */
+  /**
+   * Returns the address on the pages for a link in the file `from`. It returns undefined if the
+   * target isn't published, as with a withheld solution.
+   *
+   * @returns nothing if there's nothing to link to, as with a solution that's withheld
+   */
   resolve(href: string, from: string): string | undefined {
     if (/^([a-z][\w+.-]*:|\/\/)/i.test(href)) return href;
     const [path, heading] = href.split('#');
-    const anchor = heading ? `#${slugOf(decode(heading))}` : '';
+    // Notebooks use JupyterLab's anchors, which keep capitals and punctuation. Pages use GitHub's.
+    const anchor = heading ? `#${slug(decode(heading))}` : '';
     if (!path) return anchor;
     const target = targetOf(path, from);
     const isContents = target === 'notebooks/README.md' && !anchor && from.endsWith('.ipynb');
@@ -31,25 +38,17 @@ export class Links {
   private pageOf(target: string): string | undefined {
     if (this.notebooks.includes(target)) return pagePath(target);
     const file = [target, posix.join(target, 'README.md')].find(isFile);
-    // Hidden files, and those outside the course, aren't for publishing.
+    // Hidden files and files outside the course must not be published.
     if (!file || /(^|\/)\.|\.(ipynb|png|jpg)$/.test(file)) return undefined;
     this.documents.add(file);
     return pagePath(file);
   }
 }
 
+/** Returns the path of the page that shows a file of the course. */
 export const pagePath = (file: string): string => `${file.replace(/\.(ipynb|md)$/, '')}.html`;
 
-/** GitHub's anchor for a heading. JupyterLab's anchor for that heading gives the same. */
-export function slugOf(heading: string): string {
-  return heading
-    .trim()
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, '')
-    .replace(/\s/g, '-');
-}
-
-/** An image of the course as a data URL. */
+/** Returns an image of the course as a data URL, or undefined if there is no such image. */
 export function inlineImage(src: string, from: string): string | undefined {
   if (src.startsWith('data:')) return src;
   const file = targetOf(src, from);

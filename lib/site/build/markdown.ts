@@ -1,9 +1,10 @@
+import GithubSlugger from 'github-slugger';
 import escape from 'lodash/escape';
 import { Marked } from 'marked';
 import { type DefaultTreeAdapterTypes as Tree, parseFragment, serialize } from 'parse5';
 import { typeset } from '../client/draw/typeset';
 import { highlightedHtml } from '../client/editor/highlight';
-import { inlineImage, type Links, slugOf } from './links';
+import { inlineImage, type Links } from './links';
 
 const marked = new Marked({
   renderer: {
@@ -16,14 +17,17 @@ const marked = new Marked({
 
 /** Renders the Markdown of one file. */
 export class Markdown {
-  private readonly anchors = new Set<string>();
+  private readonly slugger = new GithubSlugger();
 
   constructor(
     private readonly file: string,
     private readonly links: Links,
   ) {}
 
-  /** The HTML is parsed and written again, so a tag that's left open ends with its cell. */
+  /**
+   * Returns the HTML for some Markdown. It is parsed and serialised again, so that a tag which is
+   * left open ends with its cell.
+   */
   render(source: string): string {
     const fragment = parseFragment(marked.parse(source, { async: false }));
     for (const element of elementsOf(fragment)) {
@@ -31,7 +35,8 @@ export class Markdown {
       if (/^h[1-6]$/.test(element.tagName)) this.addAnchor(element);
       if (element.tagName === 'table') markProseTable(element);
     }
-    // Where clients are introduced, their letters get their colours.
+    // In a phrase such as "A adds 50", which introduces a client, the letter gets the client's
+    // colour.
     return typeset(serialize(fragment)).replace(
       /\b([A-C])(?= adds \d)(?![^<]*>)/g,
       '<b class="$1">$1</b>',
@@ -48,10 +53,7 @@ export class Markdown {
   }
 
   private addAnchor(heading: Tree.Element): void {
-    const slug = slugOf(textOf(heading));
-    let id = slug;
-    for (let count = 1; this.anchors.has(id); count += 1) id = `${slug}-${count}`;
-    this.anchors.add(id);
+    const id = this.slugger.slug(textOf(heading).trim());
     heading.attrs.push({ name: 'id', value: id });
     if (heading.tagName === 'h1') return;
     const link = `<a class="anchor" href="#${id}" aria-label="Link to this section"></a>`;

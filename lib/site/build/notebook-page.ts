@@ -1,13 +1,15 @@
 import capitalize from 'lodash/capitalize';
 import escape from 'lodash/escape';
 import { typeset } from '../client/draw/typeset';
-import { answerCell, codeCell, gradeSection } from './cell-html';
 import { beadsOf } from './contents';
 import { GET_COURSE, type Page, UNSAVED_WARNING } from './frame';
 import type { Links } from './links';
-import { Markdown } from './markdown';
+import { balanced, Markdown } from './markdown';
 import type { Cell, Notebook } from './notebook';
-import { movedAnchors } from './released-anchors';
+import { questions } from '../../grade/questions';
+import { drawOutputs } from '../client/draw/output';
+import { highlightedHtml } from '../client/editor/highlight';
+import releasedAnchors from './released-anchors.json';
 
 interface Surroundings {
   /** The lessons and exercises, in order. */
@@ -16,7 +18,7 @@ interface Surroundings {
   postgresSize: string;
 }
 
-/** A notebook as a page that can be read at once, before its script has loaded. */
+/** Returns a notebook's page, which can be read before its script has loaded. */
 export async function notebookPage(notebook: Notebook, around: Surroundings): Promise<Page> {
   const { name, kind, title, entry } = notebook;
   const body = `<main data-notebook="${name}" data-kind="${kind}" data-pagefind-body>
@@ -86,7 +88,10 @@ function onPGlite(cells: Cell[], size: string): string {
 
 const aside = (html: string) => `<p class="aside" data-pagefind-ignore>${html}</p>`;
 
-/** What's handed in from a solution's page is the exercise, whose file has the same name. */
+/**
+ * Returns the download buttons. A solution's page offers the exercise, because that is what the
+ * reader hands in.
+ */
 function downloads({ entry, kind }: Notebook): string {
   const name = entry.file.replace(/\.ipynb$/, '');
   const what = kind === 'solution' ? 'your exercise' : 'this notebook';
@@ -94,7 +99,7 @@ function downloads({ entry, kind }: Notebook): string {
 <button data-download="${name}">Download ${what}</button> <button data-download>Download all your work</button>`);
 }
 
-/** A solution leads back to its exercise, and on to what follows that. */
+/** Returns the links to the previous and next pages. A solution links back to its exercise. */
 function neighbours({ entry, kind }: Notebook, course: Notebook[]): string {
   const index = course.findIndex((each) => each.entry === entry);
   const previous = course[kind === 'solution' ? index : index - 1];
@@ -106,4 +111,117 @@ function link(direction: string, notebook?: Notebook): string {
   const { name, kind, entry, title } = notebook;
   return `<a href="../${name}.html"><span>${direction} ${entry.optional ? 'optional ' : ''}${kind} ${entry.number} ${beadsOf(notebook)}</span>
 <b>${typeset(escape(title))}</b></a>`;
+}
+
+// The functions below write the HTML of cells, which the scripts in `client/page/` make
+// interactive.
+
+const RESET = '<button class="reset" hidden></button>';
+const VERSIONS = '<div class="versions"></div>';
+const OVERRIDDEN = `<p class="notice" data-part="overridden" hidden>A cell further down declares or changes a variable that this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check.</p>`;
+
+/**
+ * Returns the HTML of a code cell, with its saved output and its buttons.
+ *
+ * @param postgresSize the size of the download, such as `5.2 MB`
+ */
+async function codeCell(cell: Cell, postgresSize: string): Promise<string> {
+  if (cell.needs === 'server') return recordedCell(cell);
+  const { source, question, needs } = cell;
+  const saved = cell.hidesOutput || question ? '' : await savedOutput(cell);
+  const kind = kindOf(cell, saved);
+  const hint = saved || question ? '' : '<span class="keys">or press Shift + Enter</span>';
+  const note =
+    needs === 'postgres' ? `The first run downloads PostgreSQL (${postgresSize}).` : hint;
+  const controls = `<pre class="error" data-part="error" role="alert"></pre>
+<div class="controls"><button data-part="run">${question ? 'Check' : 'Run'}</button><span class="note" data-part="note">${note}</span>${RESET}</div>${VERSIONS}`;
+  const code = highlightedHtml(source);
+  const forPrint = cell.hidesOutput ? `<template>${await savedOutput(cell)}</template>` : '';
+  const below = (question ? OVERRIDDEN : '') + result(saved) + forPrint + controls;
+  if (kind !== 'figure') return section(cell, kind, sheet(code, below));
+  const folded = `<details><summary data-pagefind-ignore>Code</summary>${sheet(code, controls)}</details>`;
+  return section(cell, kind, result(saved) + folded);
+}
+
+/** Returns the HTML of a cell in which the reader answers in their own words. */
+function answerCell({ id, source }: Cell): string {
+  return `<section class="answer" id="${escape(id)}">${sheet(escape(source), RESET + VERSIONS)}</section>`;
+}
+
+/** Returns the empty section in which the page's script shows the grade. */
+function gradeSection({ entry, kind, cells }: Notebook, postgresSize: string): string {
+  const needsPostgres = cells.some(({ needs }) => needs === 'postgres');
+  const atOnce = kind === 'solution' && !needsPostgres ? ' data-checks-at-once' : '';
+  const note = needsPostgres ? `These checks download PostgreSQL (${postgresSize}).` : '';
+  return `<section class="grade" data-exercise="${entry.number}"${atOnce} data-pagefind-ignore><div class="points" role="status"></div>
+<div class="controls" hidden><button>Check the remaining answers</button><span class="note">${note}</span></div></section>`;
+}
+
+/** Returns the HTML of a cell's saved outputs, with all of its tags closed. */
+export const savedOutput = async ({ outputs }: Cell): Promise<string> =>
+  balanced(await drawOutputs(outputs));
+
+async function recordedCell(cell: Cell): Promise<string> {
+  const saved = result(await savedOutput(cell));
+  const shown = cell.hidesOutput
+    ? `<details><summary>Show the result</summary>${saved}</details>`
+    : saved;
+  const label = '<p class="note">Recorded: this cell can only be run in JupyterLab.</p>';
+  return section(cell, 'recorded', sheet(highlightedHtml(cell.source, false), shown + label));
+}
+
+function kindOf({ question, source, hasResult, outputs }: Cell, saved: string): string {
+  if (question) return 'check';
+  // The game, and a picture whose code has no comment that asks for a change, are shown as figures
+  // with their code folded away.
+  if (/<table class="run"|<iframe|^(<p>)?<img/.test(saved) && !source.includes('//'))
+    return 'figure';
+  return hasResult || outputs.length > 0 ? 'shows' : 'declares';
+}
+
+function section({ id, needs, question, declares }: Cell, kind: string, content: string): string {
+  const answers = questions.filter(({ answer }) => declares.includes(answer));
+  const data = Object.entries({
+    needs,
+    question,
+    answers: answers.map((each) => each.id).join(' '),
+  })
+    .filter(([, value]) => value)
+    .map(([name, value]) => `data-${name}="${value}"`);
+  return `<section class="cell ${kind}" id="${escape(id)}" ${data.join(' ')}>${content}</section>`;
+}
+
+const result = (html: string) =>
+  `<div class="result" data-part="result" aria-live="polite" data-pagefind-ignore>${html}</div>`;
+
+/**
+ * HTML drops a line break that directly follows `<pre>`, so we add one to protect the code's own.
+ */
+const sheet = (code: string, below: string) =>
+  `<div class="sheet"><div class="code" data-pagefind-weight="0.2"><pre>\n${code}</pre></div><div class="below" data-pagefind-ignore>${below}</div></div>`;
+
+/**
+ * For each notebook, the anchors of releases 0.1.0 and 0.2.0 in page order, each with the id of its
+ * cell. They keep old links working after a heading changes or a cell is removed.
+ */
+const RELEASED: Record<string, Record<string, string> | undefined> = releasedAnchors;
+
+/**
+ * Finds the cell to which each released anchor leads now. If its own cell has been removed, an anchor
+ * leads to the next released cell that still exists, or else to the last cell.
+ *
+ * @param cellIds the ids of the notebook's present cells
+ * @param html the present page, whose own anchors are left out of the result
+ */
+function movedAnchors(
+  notebook: string,
+  cellIds: string[],
+  html: string,
+): { anchor: string; cellIndex: number }[] {
+  const released = Object.entries(RELEASED[notebook] ?? {});
+  return released.flatMap(([anchor], position) => {
+    if (html.includes(` id="${anchor}"`)) return [];
+    const survivor = released.slice(position).find(([, id]) => cellIds.includes(id));
+    return { anchor, cellIndex: survivor ? cellIds.indexOf(survivor[1]) : cellIds.length - 1 };
+  });
 }

@@ -5,16 +5,18 @@ import type { Course, Exercise } from '../client/course';
 import { hash } from '../client/work/hash';
 import { bundle, LIB } from './bundle';
 import { contentsPage } from './contents';
-import { documentPage } from './document-page';
 import { frame, type Page } from './frame';
-import { Links } from './links';
+import { Links, pagePath } from './links';
 import { type Notebook, readCourse } from './notebook';
 import { notebookPage } from './notebook-page';
 import type { OutputDirectory } from './output-directory';
-import { writeSearchIndex } from './search-index';
 import { importerFiles, writePGlite, writeWorkers } from './workers';
+import escape from 'lodash/escape';
+import { decodeText } from '../../grade/runner/read-notebook';
+import { highlightedHtml } from '../client/editor/highlight';
+import { Markdown } from './markdown';
 
-/** Writes all but the game, from the course in the working directory. */
+/** Writes everything except the game, from the course in the working directory. */
 export async function writePages(out: OutputDirectory): Promise<void> {
   const pglite = writePGlite(out);
   await Promise.all([
@@ -45,15 +47,16 @@ async function writeTexts(out: OutputDirectory, postgresSize: string): Promise<v
     write(page);
     if (notebook.saved) out.write(`${notebook.name}.ipynb`, JSON.stringify(notebook.saved));
     else console.error(`One page is empty, because ${notebook.problem}`);
-    if (notebook.kind !== 'solution') searchable.push(page); // an excerpt would give away an answer
+    // Solutions aren't indexed, because an excerpt would give away an answer.
+    if (notebook.kind !== 'solution') searchable.push(page);
   }
-  // The set grows while it's read: a README links to other files.
+  // This loop also visits the files that it adds, because a README links to further files.
   for (const file of links.documents) write(documentPage(file, links));
   for (const file of importerFiles()) out.write(file, readFileSync(file));
 
   // Pagefind is a native program, which some platforms lack.
   await writeSearchIndex(out, searchable).catch((error: Error) =>
-    console.error(`The pages have no search: ${error.message}`),
+    console.error(`The pages work, but have no search, because Pagefind failed: ${error.message}`),
   );
 }
 
@@ -78,3 +81,39 @@ function exerciseOf({ name, entry: { number, timeLimitSeconds }, cells }: Notebo
       .map(({ id, title, points }) => ({ id, title, points })),
   };
 }
+
+/** Returns the page for a README or a source file that another page links to. */
+function documentPage(file: string, links: Links): Page {
+  const text = decodeText(readFileSync(file));
+  const code = file.endsWith('.ts') ? highlightedHtml(text, false) : escape(text);
+  const html = file.endsWith('.md')
+    ? new Markdown(file, links).render(text)
+    : `<h1>${escape(file.split('/').at(-1))}</h1><pre>\n${code}</pre>`;
+  return { path: pagePath(file), title: file, label: escape(file), body: `<main>${html}</main>` };
+}
+
+/** Indexes the pages with Pagefind, and writes the index and its script to `pagefind/`. */
+export async function writeSearchIndex(out: OutputDirectory, pages: Page[]): Promise<void> {
+  const pagefind = await importPagefind();
+  try {
+    const { index, errors } = await pagefind.createIndex();
+    if (!index) throw new Error(errors.join('\n'));
+    for (const page of pages) {
+      // Pagefind would index the address of the first image, and a data URL is full of random words.
+      const content = frame(page).replace(/<img\b[^>]*>/g, '');
+      await index.addHTMLFile({ sourcePath: page.path, content });
+    }
+    const { files } = await index.getFiles();
+    for (const { path, content } of files) out.write(`pagefind/${path}`, content);
+  } finally {
+    await pagefind.close();
+  }
+}
+
+/**
+ * Pagefind can't be loaded with `require()`, so this hides the `import()` that our compiler would
+ * rewrite.
+ */
+const importPagefind = new Function("return import('pagefind')") as () => Promise<
+  typeof import('pagefind', { with: { 'resolution-mode': 'import' } })
+>;

@@ -49,7 +49,8 @@ export class Tracker implements RunObserver {
     };
   }
 
-  beforeMove({ name, action }: Move): void {
+  /** Notes which resources the move can change. */
+  beforeMove({ name, action }: Move<Client>): void {
     const { client } = action;
     const waiting = this.#resourcesWithWaiters();
     this.#hadSessions = client?.hasSessions ?? false;
@@ -67,7 +68,8 @@ export class Tracker implements RunObserver {
     else this.#touched = [call.resource];
   }
 
-  async afterMove(move?: Move): Promise<void> {
+  /** Reads the new state of the resources that the move can have changed. */
+  async afterMove(move?: Move<Client>): Promise<void> {
     const { run, environment } = this;
     this.checkedAtMs = run.nowMs;
     const passing = run.declared.find((client) => client.hasPassedFunction);
@@ -93,6 +95,7 @@ export class Tracker implements RunObserver {
     }
   }
 
+  /** Returns a text that covers everything which determines the reply to a call. */
   causeOfReply(call: Call): string {
     return this.#cause(this.#names.indexOf(call.resource));
   }

@@ -1,10 +1,10 @@
-// The script of the contents: progress and search.
+// The script of the start page, which shows the reader's progress and connects the search.
 import { connectSearch } from '../page/search';
 import { element, find, findAll, loadCourse } from '../site';
 import { store } from '../work/browser-store';
 import { offerDownloads } from '../work/download';
 import { gradeOf } from '../work/marks';
-import { migrateDrafts } from '../work/migrate';
+import { migrateDrafts } from '../work/drafts';
 import { bookmark, hasRead } from '../work/reading';
 import type { Exercise } from '../course';
 

@@ -1,6 +1,8 @@
-// Takes the place of `real/servers/postgres.ts`. Each database is a schema of the one that PGlite has.
+// Replaces `real/servers/postgres.ts` on a page. It uses PGlite, which is PostgreSQL compiled to
+// WebAssembly. PGlite has one database and one connection, so each of our databases is a schema.
 import type { Database, Row } from '../../../real/servers/database';
-import { pglite } from './pglite';
+import type { PGlite } from '@electric-sql/pglite';
+import type { WorkerMessage } from '../worker/messages';
 
 interface Login {
   schema: string;
@@ -15,6 +17,7 @@ const ONE_CONNECTION =
 let schemas = 0;
 let queue: Promise<unknown> = Promise.resolve();
 
+/** Returns a new, empty database. The first call downloads and starts PGlite. */
 export async function startPostgres(): Promise<Database> {
   const schema = `database_${++schemas}`;
   const db = openDatabase({ schema, role: 'postgres' });
@@ -22,11 +25,12 @@ export async function startPostgres(): Promise<Database> {
   return db;
 }
 
+/** Returns a database whose queries run with the given schema and role. */
 export function openDatabase(login: Login): Database {
   return {
     url: `pglite:${login.schema}`,
     query(sql, values = []) {
-      // Nothing may come between a login and its statement.
+      // Queries are queued, because no other query may run between setting the role and using it.
       const rows = queue.then(() => queryAs(login, sql, values));
       queue = rows.catch(() => {});
       return rows;
@@ -46,7 +50,74 @@ async function queryAs(login: Login, sql: string, values: readonly unknown[]): P
     if (pg.isInTransaction()) throw new Error(ONE_CONNECTION);
     return result?.rows ?? [];
   } catch (error) {
-    await pg.exec('ROLLBACK'); // or every other login would be inside this transaction
+    // Without a rollback, every later query on the shared connection would be inside this
+    // transaction.
+    await pg.exec('ROLLBACK');
     throw error;
   }
+}
+
+export interface PGliteFiles {
+  directory: string;
+  /** The total size of the compressed files. */
+  bytes: number;
+}
+
+/** The bundler defines this constant. */
+declare const PGLITE_FILES: PGliteFiles;
+
+let started: Promise<PGlite> | undefined;
+
+/** Returns the instance of PGlite, which the first call downloads and starts. */
+function pglite(): Promise<PGlite> {
+  started ??= start()
+    .catch((cause: unknown) => {
+      started = undefined;
+      throw new Error(
+        'PostgreSQL could not be loaded. Make sure that you are online, and run the cell again.',
+        { cause },
+      );
+    })
+    .finally(() => report(''));
+  return started;
+}
+
+async function start(): Promise<PGlite> {
+  const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
+  const total = PGLITE_FILES.bytes;
+  let loaded = 0;
+  const count = (bytes: number) => {
+    loaded += bytes;
+    report(`Loading PostgreSQL: ${megabytes(loaded)} of ${megabytes(total)} MB`, loaded / total);
+  };
+  count(0);
+  const [server, initdb, data] = await Promise.all(
+    ['pglite.wasm', 'initdb.wasm', 'pglite.data'].map((name) => download(name, count)),
+  );
+  report('Starting PostgreSQL');
+  const { PGlite, types } = await import('@electric-sql/pglite');
+  return PGlite.create({
+    pgliteWasmModule: await WebAssembly.compile(server),
+    initdbWasmModule: await WebAssembly.compile(initdb),
+    fsBundle: new Blob([data]),
+    parsers: { [types.INT8]: (text) => BigInt(text) },
+  });
+}
+
+async function download(name: string, count: (bytes: number) => void): Promise<ArrayBuffer> {
+  const { ok, status, body } = await fetch(`${PGLITE_FILES.directory}/${name}.bin`);
+  if (!ok || !body) throw new Error(`The download of ${name} failed with HTTP status ${status}.`);
+  const counter = new TransformStream<BufferSource, BufferSource>({
+    transform(chunk, controller) {
+      count(chunk.byteLength);
+      controller.enqueue(chunk);
+    },
+  });
+  return new Response(
+    body.pipeThrough(counter).pipeThrough(new DecompressionStream('gzip')),
+  ).arrayBuffer();
+}
+
+function report(text: string, fraction?: number): void {
+  postMessage({ type: 'progress', text, fraction } satisfies WorkerMessage);
 }

@@ -1,6 +1,5 @@
 import ts from 'typescript-6';
 import { adviceOnQuotes } from '../../../kernel/syntax-error';
-import { headersOf } from './cell-modules';
 import type { Answers, CellInPage, Problem, Span } from './messages';
 
 const OPTIONS: ts.CompilerOptions = {
@@ -12,9 +11,12 @@ const OPTIONS: ts.CompilerOptions = {
   types: [],
 };
 
-/** Modules and globals that only a page lacks. Running the cell explains that better. */
+/**
+ * The errors about modules and globals that only Node has. Running the cell gives a clearer
+ * message.
+ */
 const MISSING_ON_PAGES = [2307, 2580, 2591, 2882];
-/** The kernel allows it too. */
+/** An implicit `any` isn't reported, because the kernel allows it too. */
 const isImplicitAny = (code: number) => code >= 7005 && code <= 7057;
 
 /** TypeScript's language service, for the cells of a page. */
@@ -22,7 +24,9 @@ export class TypeService {
   private readonly service: ts.LanguageService;
   private readonly cells = new Map<string, string>();
 
-  /** @param declarations texts by path. Those in `/node/` are always loaded. */
+  /**
+   * @param declarations the declaration files by path, of which those in `/node/` are always loaded
+   */
   constructor(declarations: Record<string, string>) {
     const read = (file: string): string | undefined => this.cells.get(file) ?? declarations[file];
     const ambient = Object.keys(declarations).filter((file) => file.startsWith('/node/'));
@@ -38,6 +42,7 @@ export class TypeService {
     });
   }
 
+  /** Returns the cell's first syntax error, or all of its type errors if the syntax is valid. */
   problems(cell: CellInPage): Problem[] {
     const { file, offset } = this.open(cell);
     const source = cell.sources[cell.index];
@@ -57,6 +62,7 @@ export class TypeService {
     });
   }
 
+  /** Returns the completions for a position in the cell. */
   completions(cell: CellInPage, position: number): Answers['completions'] {
     const { file, offset } = this.open(cell);
     const entries = this.service.getCompletionsAtPosition(file, offset + position, {})?.entries;
@@ -71,6 +77,7 @@ export class TypeService {
     return { options, span: replaced && spanOf(replaced, offset) };
   }
 
+  /** Returns the signature and documentation of the name at a position, if there is a name. */
   help(cell: CellInPage, position: number): Answers['help'] {
     const { file, offset } = this.open(cell);
     const info = this.service.getQuickInfoAtPosition(file, offset + position);
@@ -97,4 +104,54 @@ const fileOf = (index: number) => `/notebooks/cell-${index}.ts`;
 
 function spanOf({ start, length }: ts.TextSpan, offset: number): Span {
   return { from: start - offset, to: start - offset + length };
+}
+
+/**
+ * Returns a first line for each cell, which imports the names of earlier cells and exports the
+ * cell's own. Because each cell is then a module, it may declare a name again, as in the kernel,
+ * and an unclosed bracket can't affect another cell.
+ */
+function headersOf(sources: string[]): string[] {
+  const imports = new Map<string, string>();
+  return sources.map((source, index) => {
+    const { statements } = ts.createSourceFile('cell.ts', source, ts.ScriptTarget.ESNext);
+    const own = new Map<string, string>();
+    for (const statement of statements) {
+      for (const name of namesOf(statement).filter(Boolean)) {
+        own.set(name, importOf(name, index, isAssignable(statement)));
+      }
+    }
+    const earlier = [...imports].filter(([name]) => !own.has(name)).map(([, line]) => line);
+    const exported = [...own.keys()].map((name) => `${name} as $$${name}`);
+    for (const [name, line] of own) imports.set(name, line);
+    return `${earlier.join(' ')} export { ${exported.join(', ')} };\n`;
+  });
+}
+
+function importOf(name: string, cell: number, assignable: boolean): string {
+  const from = `from './cell-${cell}';`;
+  if (!assignable) return `import { $$${name} as ${name} } ${from}`;
+  return `import { $$${name} } ${from} declare let ${name}: typeof $$${name};`;
+}
+
+function isAssignable(statement: ts.Statement): boolean {
+  const constant = ts.NodeFlags.Const | ts.NodeFlags.Using;
+  return ts.isVariableStatement(statement) && !(statement.declarationList.flags & constant);
+}
+
+function namesOf(node: ts.Node | undefined): string[] {
+  if (!node) return [];
+  if (ts.isIdentifier(node)) return [node.text];
+  if (ts.isVariableStatement(node)) return node.declarationList.declarations.flatMap(namesOf);
+  if (ts.isImportDeclaration(node)) {
+    return [node.importClause?.name, node.importClause?.namedBindings].flatMap(namesOf);
+  }
+  if (
+    ts.isNamedImports(node) ||
+    ts.isObjectBindingPattern(node) ||
+    ts.isArrayBindingPattern(node)
+  ) {
+    return [...node.elements].flatMap(namesOf);
+  }
+  return namesOf((node as ts.NamedDeclaration).name);
 }

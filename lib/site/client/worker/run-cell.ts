@@ -1,7 +1,6 @@
 import { compileCell, importsOf, parseCell } from './compile';
 import type { RunRequest } from './messages';
 import { hasModule, importModule } from './modules';
-import { withoutNamespaces } from './namespaces';
 import { display } from './output';
 
 type Declarations = Record<string, [get: () => unknown, set?: (value: unknown) => void]>;
@@ -11,8 +10,10 @@ const declarations: Declarations[] = [];
 /** The scope around all cells. */
 const scope: Record<string, unknown> = Object.create(null);
 
+/** Runs a cell with the names of the cells above it in scope, and displays its result. */
 export async function runCell({ index, source, importsOnly }: RunRequest): Promise<void> {
-  // As in a run from the top. Otherwise an answer that has been deleted would still pass.
+  // The cell only sees what the cells above it declare now. Otherwise, a deleted answer would still
+  // pass.
   declarations[index] = {};
   fillScope(declarations.slice(0, index));
 
@@ -23,7 +24,7 @@ export async function runCell({ index, source, importsOnly }: RunRequest): Promi
     $declare: (declared: Declarations) => (declarations[index] = declared),
     $result: (value: unknown) => (result = value),
   };
-  // Errors name no line rather than a wrong one.
+  // Rewritten code has different line numbers, so it gets a name that `describeError` ignores.
   const url = runnable === source ? `cell-${index}` : 'rewritten-cell';
   const code =
     `(({ ${Object.keys(helpers)} }, $scope) => { with ($scope) return async () => { 'use strict'; ` +
@@ -51,4 +52,20 @@ function availableImports(source: string): string {
     .filter((each) => hasModule(String(each.source.value)))
     .map(({ start, end }) => code.slice(start, end))
     .join('\n');
+}
+
+/**
+ * Compiles a cell that has a namespace with TypeScript itself, because Sucrase silently drops
+ * namespaces. This changes the line numbers. Any other cell is returned unchanged.
+ */
+async function withoutNamespaces(source: string): Promise<string> {
+  if (!/\bnamespace\s+[^\s{]+\s*\{/.test(source)) return source;
+  const { default: ts } = await import('typescript-6');
+  const compilerOptions = {
+    target: ts.ScriptTarget.ESNext,
+    module: ts.ModuleKind.Preserve,
+    verbatimModuleSyntax: true,
+  };
+  // A namespace becomes a call, which returns nothing, so the cell's result stays the same.
+  return ts.transpileModule(source, { compilerOptions }).outputText;
 }
