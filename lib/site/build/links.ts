@@ -20,8 +20,6 @@ export class Links {
   /**
    * Returns the address on the pages for a link in the file `from`. It returns undefined if the
    * target isn't published, as with a withheld solution.
-   *
-   * @returns nothing if there's nothing to link to, as with a solution that's withheld
    */
   resolve(href: string, from: string): string | undefined {
     if (/^([a-z][\w+.-]*:|\/\/)/i.test(href)) return href;

@@ -5,16 +5,13 @@ import type { Course, Exercise } from '../client/course';
 import { hash } from '../client/work/hash';
 import { bundle, LIB } from './bundle';
 import { contentsPage } from './contents';
+import { documentPages } from './document-pages';
 import { frame, type Page } from './frame';
-import { Links, pagePath } from './links';
+import { Links } from './links';
 import { type Notebook, readCourse } from './notebook';
 import { notebookPage } from './notebook-page';
 import type { OutputDirectory } from './output-directory';
 import { importerFiles, writePGlite, writeWorkers } from './workers';
-import escape from 'lodash/escape';
-import { decodeText } from '../../grade/runner/read-notebook';
-import { highlightedHtml } from '../client/editor/highlight';
-import { Markdown } from './markdown';
 
 /** Writes everything except the game, from the course in the working directory. */
 export async function writePages(out: OutputDirectory): Promise<void> {
@@ -50,8 +47,7 @@ async function writeTexts(out: OutputDirectory, postgresSize: string): Promise<v
     // Solutions aren't indexed, because an excerpt would give away an answer.
     if (notebook.kind !== 'solution') searchable.push(page);
   }
-  // This loop also visits the files that it adds, because a README links to further files.
-  for (const file of links.documents) write(documentPage(file, links));
+  for (const page of documentPages(links)) write(page);
   for (const file of importerFiles()) out.write(file, readFileSync(file));
 
   // Pagefind is a native program, which some platforms lack.
@@ -80,16 +76,6 @@ function exerciseOf({ name, entry: { number, timeLimitSeconds }, cells }: Notebo
       .filter(({ id }) => id.startsWith(`${number}.`))
       .map(({ id, title, points }) => ({ id, title, points })),
   };
-}
-
-/** Returns the page for a README or a source file that another page links to. */
-function documentPage(file: string, links: Links): Page {
-  const text = decodeText(readFileSync(file));
-  const code = file.endsWith('.ts') ? highlightedHtml(text, false) : escape(text);
-  const html = file.endsWith('.md')
-    ? new Markdown(file, links).render(text)
-    : `<h1>${escape(file.split('/').at(-1))}</h1><pre>\n${code}</pre>`;
-  return { path: pagePath(file), title: file, label: escape(file), body: `<main>${html}</main>` };
 }
 
 /** Indexes the pages with Pagefind, and writes the index and its script to `pagefind/`. */

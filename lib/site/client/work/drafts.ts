@@ -52,8 +52,6 @@ export class Draft {
   /**
    * Saves an edit. If `before`, the text that the reader saw, isn't the saved text, then another
    * tab has written in the meantime, and its text is kept as an earlier version.
-   *
-   * @param before what the reader saw. If that isn't what's saved, another tab has written.
    */
   type(text: string, before: string): void {
     if (before === this.text) this.save(text, this.earlier);
