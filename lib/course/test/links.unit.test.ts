@@ -9,9 +9,16 @@ import { manifest } from '../../manifest';
 
 const CONTENTS = 'notebooks/README.md';
 const SUMMARY = 'notebooks/99-summary.ipynb';
-const READMES = ['.', 'notebooks', 'exercises', 'lib', 'lib/kernel', 'lib/race', 'lib/site'].map(
-  (directory) => path.join(directory, 'README.md'),
-);
+const READMES = [
+  '.',
+  'notebooks',
+  'exercises',
+  'lib',
+  'lib/course',
+  'lib/kernel',
+  'lib/race',
+  'lib/site',
+].map((directory) => path.join(directory, 'README.md'));
 const notebooks = manifest.flatMap(({ file, solution }) => (solution ? [file, solution] : [file]));
 const lessons = manifest.filter(({ kind }) => kind === 'lesson');
 

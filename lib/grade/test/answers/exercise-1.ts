@@ -1,4 +1,4 @@
-import type { Answers } from '.';
+import type { Answers } from './answers';
 
 export const exercise1: Record<string, Answers> = {
   '1.1': {

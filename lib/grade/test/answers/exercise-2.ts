@@ -1,4 +1,4 @@
-import type { Answers } from '.';
+import type { Answers } from './answers';
 
 export const exercise2: Record<string, Answers> = {
   '2.1': {

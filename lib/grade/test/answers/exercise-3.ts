@@ -1,4 +1,4 @@
-import type { Answers } from '.';
+import type { Answers } from './answers';
 
 export const exercise3: Record<string, Answers> = {
   '3.1': {

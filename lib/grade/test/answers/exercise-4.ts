@@ -1,4 +1,4 @@
-import type { Answers } from '.';
+import type { Answers } from './answers';
 
 const UPSERT = `INSERT INTO price_list AS p (store, fence, file) VALUES (17, $1, NULL)
   ON CONFLICT (store) DO UPDATE
