@@ -76,7 +76,12 @@ function stages(scope: Scope, words: string[]): Record<string, string[]> {
 }
 
 async function run([program, ...args]: string[], scope: Scope): Promise<Tally> {
-  const env = { ...process.env, LEASE_LAB_TEST_ALL: scope === 'all' ? 'yes' : '' };
+  // With npm's INIT_CWD, a command that a test runs elsewhere would resolve its paths in this course.
+  const env = {
+    ...process.env,
+    INIT_CWD: undefined,
+    LEASE_LAB_TEST_ALL: scope === 'all' ? 'yes' : '',
+  };
   const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {

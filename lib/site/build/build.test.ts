@@ -82,7 +82,7 @@ test('a file that no build wrote is kept', () => {
 });
 
 test('a directory that holds something else is left alone', () => {
-  assert.match(build('notebooks').stderr, /holds something else/);
+  assert.match(build('notebooks').stderr, /holds something other than/);
   assert.ok(existsSync(join(course, halfTyped)));
 });
 
