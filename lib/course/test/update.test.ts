@@ -197,7 +197,9 @@ fs.renameSync = (...paths) => (left-- ? rename(...paths) : process.kill(process.
 
 test('killed at any write, even in its own code, an update is finished by the next', (t) => {
   const { root, course } = courses(t);
-  course.write({ 'lib/course/update/apply.mjs': 'throw new Error("half an updater")' }).sh(COMMIT);
+  course
+    .write({ 'lib/course/update/merge-files.mjs': 'throw new Error("half an updater")' })
+    .sh(COMMIT);
   root.write({ 'kill.cjs': KILL });
   for (let write = 0; ; write++) {
     root.sh('rm -rf killed; cp -R mine killed');

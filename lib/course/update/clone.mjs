@@ -1,9 +1,8 @@
 // In a clone, git knows which release the learner started from, and ends up as after a `git pull`.
 import { join } from 'node:path';
-import { backUp } from './apply.mjs';
 import { inScratchDirectory, isSame, readFile } from './files.mjs';
 import { fetchCommit, git, gitList, identity, readCommit, readIndex, tryGit } from './git.mjs';
-import { hasConflictMarks, mergeCourse } from './merge-files.mjs';
+import { backUp, hasConflictMarks, mergeCourse } from './merge-files.mjs';
 import { withoutPossibleEdits } from './original.mjs';
 import { NO_SOURCE } from './source.mjs';
 

@@ -2,10 +2,9 @@
 // recorded last. So running an interrupted update again finishes it.
 import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { applyChanges, BACKUP } from './apply.mjs';
 import { releasesOfClone } from './clone.mjs';
 import { readFile, STATE } from './files.mjs';
-import { mergeCourse } from './merge-files.mjs';
+import { applyChanges, BACKUP, mergeCourse } from './merge-files.mjs';
 import { isClone, releasesOfCopy } from './original.mjs';
 import { rescue } from './rescue.mjs';
 import { rememberSource, resolveSource, savedSource } from './source.mjs';
