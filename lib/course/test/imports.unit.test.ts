@@ -17,6 +17,14 @@ const allowed: Record<string, string[]> = {
 };
 /** These also import none of the files at the top of lib, which lead to everything, except root.ts. */
 const selfContained = ['explore', 'sim', 'kernel', 'race', 'real', 'show'];
+/**
+ * The one exception. The grader shares the updater's notebook reader, which has to be in course/update
+ * because an old clone restores only that directory before it runs the updater.
+ */
+const SHARED_READER = {
+  file: 'grade/runner/read-notebook.ts',
+  target: 'course/update/notebook.mjs',
+};
 
 const imports = readdirSync('lib', { recursive: true, encoding: 'utf8' })
   .filter((file) => /\/.*\.(ts|mjs)$/.test(file) && !file.startsWith('dist/'))
@@ -30,7 +38,9 @@ const imports = readdirSync('lib', { recursive: true, encoding: 'utf8' })
 test('imports go one way', () => {
   const ours = imports.filter(({ specifier }) => specifier.startsWith('.'));
   const wrong = ours.filter(({ file, from, specifier }) => {
-    const to = join(file, '..', specifier).split('/')[0];
+    const target = join(file, '..', specifier);
+    if (file === SHARED_READER.file && target === SHARED_READER.target) return false;
+    const to = target.split('/')[0];
     if (to === from || to === 'root') return false;
     return to in allowed ? !allowed[from].includes(to) : selfContained.includes(from);
   });
@@ -44,4 +54,13 @@ test('explore, sim and show run in a browser: they import no module of Node', ()
       ['explore', 'sim', 'show'].includes(from) && specifier.startsWith('node:'),
   );
   assert.deepEqual(wrong, []);
+});
+
+test('the updater imports only its own files and modules of Node', () => {
+  const ofUpdater = imports.filter(({ file }) => file.startsWith('course/update/'));
+  assert.ok(ofUpdater.length > 0);
+  assert.deepEqual(
+    ofUpdater.filter(({ specifier }) => !/^(node:|\.\/[\w-]+\.mjs$)/.test(specifier)),
+    [],
+  );
 });

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { type Notebook, sourceOf } from '../../grade/runner/read-notebook';
+import { formatOf, type Notebook, parseNotebook, sourceOf } from '../../grade/runner/read-notebook';
 import { notebookOf, textOf } from './scratch';
 
 const load = createRequire(resolve('lib/course/update/main.mjs'));
@@ -122,6 +122,36 @@ test('a damaged notebook is set aside whole', () => {
   )) {
     const merged = mergeFile('x.ipynb', saved({ a: 'a' }), mine, saved({ a: 'A' }));
     assert.deepEqual([merged.file, merged.setAside], [saved({ a: 'A' }), mine]);
+  }
+});
+
+test('a notebook whose cell the grader rejects is set aside as damaged', () => {
+  const [cell] = notebookOf({ a: 'answer' }).cells;
+  for (const damage of [{ source: null }, { source: ['answer', 1] }, { cell_type: 'Code' }]) {
+    const mine = file(textOf({ cells: [{ ...cell, ...damage }] }));
+    assert.throws(() => parseNotebook(mine.content), /cell 1 has no valid type or text/);
+    const merged = mergeFile('x.ipynb', saved({ a: 'a' }), mine, saved({ a: 'A' }));
+    assert.deepEqual([merged.file, merged.setAside], [saved({ a: 'A' }), mine]);
+  }
+});
+
+test('a notebook that the grader takes for format 1 is set aside, even without its cell ids', () => {
+  const mine = saved({ a: "import { check, hint } from '../lib';" });
+  assert.equal(formatOf(parseNotebook(mine.content)), 1);
+  const merged = mergeFile('x.ipynb', saved({ a: 'a' }), mine, saved({ a: 'A' }));
+  assert.deepEqual([merged.file, merged.setAside], [saved({ a: 'A' }), mine]);
+});
+
+test('a notebook is merged even if its recorded format is newer or invalid', () => {
+  for (const format of [99, 'next']) {
+    const side = (sources: Sources) =>
+      file(textOf({ ...notebookOf(sources), metadata: { lease_lab: { format } } }));
+    const sides = [
+      side({ a: 'a', b: 'b' }),
+      side({ a: 'A', b: 'b' }),
+      side({ a: 'a', b: 'B' }),
+    ] as const;
+    assert.deepEqual(mergeFile('x.ipynb', ...sides).file, side({ a: 'A', b: 'B' }));
   }
 });
 

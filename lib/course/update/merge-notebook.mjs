@@ -2,7 +2,8 @@
 import { isDeepStrictEqual, stripVTControlCharacters } from 'node:util';
 import { shortHash, sourceOf } from './notebook.mjs';
 
-/** @import { Cell, Fields, Notebook } from './notebook.mjs' */
+/** @import { Cell as SavedCell, Fields, Notebook } from './notebook.mjs' */
+/** @typedef {SavedCell & { id: string }} Cell A cell that is certain to have an id. */
 /** @typedef {Map<string, Cell>} Cells by id, in their order */
 
 const ONLY_IMPORTS = /^(\s*import\b[^;]*;)+\s*$/;
@@ -139,7 +140,7 @@ function mergeOrder(base, mine, theirs) {
 /**
  * Some editors drop, repeat or replace ids. Such a cell gets the id of a missing one with its text.
  *
- * @param {Cell[]} cells @param {Cell[]} shipped @returns {Cells}
+ * @param {SavedCell[]} cells @param {Cell[]} shipped @returns {Cells}
  */
 function byId(cells, shipped = []) {
   /** @type {Cells} */
@@ -155,19 +156,24 @@ function byId(cells, shipped = []) {
   return found;
 }
 
-/** Metadata is the learner's, except where the course changed it. @returns {Fields} */
-function mergeFields(
-  /** @type {Fields} */ base = {},
-  /** @type {Fields} */ mine = {},
-  /** @type {Fields} */ theirs = {},
-) {
+/**
+ * Merges metadata. Each field keeps the learner's value, unless the course has changed that field.
+ *
+ * @template {Fields} T
+ * @param {T} [base] @param {T} [mine] @param {T} [theirs]
+ * @returns {T}
+ */
+function mergeFields(base, mine, theirs) {
   const merged = Object.keys({ ...mine, ...theirs })
     .sort()
-    .map((key) => [key, isDeepStrictEqual(base[key], theirs[key]) ? mine?.[key] : theirs[key]]);
+    .map((key) => [
+      key,
+      isDeepStrictEqual(base?.[key], theirs?.[key]) ? mine?.[key] : theirs?.[key],
+    ]);
   return Object.fromEntries(merged.filter(([, value]) => value !== undefined));
 }
 
-/** @param {Cell | undefined} one @param {Cell} other */
+/** @param {SavedCell | undefined} one @param {SavedCell} other */
 function hasSameText(one, other) {
   return one?.cell_type === other.cell_type && sourceOf(one) === sourceOf(other);
 }

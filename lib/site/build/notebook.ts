@@ -1,3 +1,5 @@
+// Turns the course's notebooks into the cells from which the pages are built.
+import type { IDisplayData, IError, IStream } from '@jupyterlab/nbformat';
 import { existsSync, readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import {
@@ -11,6 +13,7 @@ import type { Bundle } from '../client/draw/output';
 import { idOf } from '../client/work/notebook-file';
 import { analyseCells, type CellFacts } from './needs';
 
+/** A cell as a page shows it. */
 export interface Cell extends CellFacts {
   id: string;
   /** An `answer` is in the reader's own words, and `grade` is the cell that calls `grade()`. */
@@ -23,6 +26,7 @@ export interface Cell extends CellFacts {
   foldsSection: boolean;
 }
 
+/** A lesson, an exercise or a solution as a page shows it. */
 export interface Notebook {
   entry: ManifestEntry;
   kind: ManifestEntry['kind'] | 'solution';
@@ -30,12 +34,13 @@ export interface Notebook {
   name: string;
   title: string;
   cells: Cell[];
+  /** The file's JSON, from which a page makes the download. */
   saved?: SavedNotebook;
-  /** Why it couldn't be read. It has no cells then. */
+  /** Why the file couldn't be read, in which case `cells` is empty. */
   problem?: string;
 }
 
-/** The lessons and exercises in their order, then the solutions that aren't withheld. */
+/** Returns the lessons and exercises in course order, followed by the solutions that exist on disk. */
 export function readCourse(): Notebook[] {
   const solutions = manifest.flatMap((entry) =>
     entry.solution && existsSync(entry.solution)
@@ -86,13 +91,12 @@ function typeOf({ cell_type }: NotebookCell, source: string): Cell['type'] {
   return 'raw';
 }
 
-interface Output {
-  data?: Bundle;
-  text?: string | string[];
-  traceback?: string[];
-  ename?: string;
-  evalue?: string;
-}
+/** The fields that a page shows. Which of them an output has depends on its type. */
+type Output = Partial<
+  Pick<IDisplayData, 'data'> &
+    Pick<IStream, 'text'> &
+    Pick<IError, 'traceback' | 'ename' | 'evalue'>
+>;
 
 function bundleOf({ data, text, traceback = [], ename, evalue }: Output): Bundle {
   const plain = text ?? (traceback.join('\n') || `${ename}: ${evalue}`);
