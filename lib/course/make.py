@@ -19,7 +19,7 @@ from nbclient.exceptions import CellExecutionError, DeadKernelError
 
 from exercise import exercise_of, without_marks
 from needs import prepare_programs, reason_to_skip
-from notebooks import committed, find, is_unedited, keep_copy, stamped, text_of
+from notebooks import committed, find, is_unedited, keep_copy, read_notebook, stamped, text_of
 from progress import drop_progress
 
 UNREADABLE = (OSError, ValueError, nbformat.ValidationError)
@@ -138,7 +138,7 @@ def parse(text: str | None):
     if text is None:
         raise FileNotFoundError("The manifest lists this notebook, but it's missing (for --check, `git add` it).")
     text.encode()  # fails on what wasn't UTF-8, before the file is opened for writing
-    return without_marks(nbformat.reads(text, 4))
+    return without_marks(read_notebook(text))
 
 
 def keep_answers(file: Path, replacement: str) -> None:

@@ -31,8 +31,31 @@ def matches(entry: dict, name: str) -> bool:
 def committed(file: Path, commit: str = "") -> str | None:
     """A notebook as it's in a commit; without one, as it's staged. Outside a clone, as it was shipped."""
     if ORIGINAL.exists():
-        return (ORIGINAL / file).read_text("utf8") if (ORIGINAL / file).exists() else None
+        return decode((ORIGINAL / file).read_bytes()) if (ORIGINAL / file).exists() else None
     return git("show", f"{commit}:{file.as_posix()}")
+
+
+def decode(content: bytes) -> str:
+    """Returns a file's text with Unix line endings. It accepts the same encodings as update/notebook.mjs."""
+    try:
+        text = content.decode(json.detect_encoding(content))
+    except UnicodeDecodeError:
+        text = content.decode("cp1252", "replace")
+    return text.replace("\r\n", "\n")
+
+
+def read_notebook(text: str) -> nbformat.NotebookNode:
+    """Parses a notebook, and raises ValueError if it's damaged. It rejects the same cells as update/notebook.mjs."""
+    try:
+        notebook = nbformat.reads(text, 4)
+        for number, cell in enumerate(notebook.cells, 1):
+            if cell.get("cell_type") not in ("code", "markdown", "raw") or not isinstance(cell.get("source"), str):
+                raise ValueError(f"Cell {number} has no valid type or text. Save the notebook in JupyterLab.")
+        # nbformat only logs most faults when it reads, and fails on them later, when it writes.
+        nbformat.v4.writes(stamped(notebook))
+    except (AttributeError, KeyError, TypeError, nbformat.ValidationError) as error:
+        raise ValueError(f"The notebook is damaged ({error}). Save it in JupyterLab, or reset it.") from None
+    return notebook
 
 
 def text_of(notebook) -> str:
@@ -42,7 +65,7 @@ def text_of(notebook) -> str:
 
 def stamped(notebook):
     """With its format, and a checksum that tells without git whether a cell was edited (see update/notebook.mjs)."""
-    sources = "\0".join(cell.source for cell in notebook.cells)
+    sources = "\0".join(cell.source.replace("\r\n", "\n") for cell in notebook.cells)
     stamp = {"format": MANIFEST["format"], "checksum": hashlib.sha256(sources.encode()).hexdigest()[:16]}
     metadata = {**notebook.metadata, "lease_lab": {**notebook.metadata.get("lease_lab", {}), **stamp}}
     return nbformat.from_dict({**notebook, "metadata": metadata})
@@ -50,9 +73,9 @@ def stamped(notebook):
 
 def is_unedited(content: bytes | str) -> bool:
     try:
-        notebook = nbformat.reads(content, 4)
+        notebook = read_notebook(decode(content) if isinstance(content, bytes) else content)
         return stamped(notebook) == notebook
-    except (ValueError, AttributeError, nbformat.ValidationError):
+    except ValueError:
         return False
 
 
@@ -66,6 +89,6 @@ def keep_copy(file: Path) -> None:
 
 def git(*args: str) -> str | None:
     try:
-        return subprocess.run(["git", *args], check=True, capture_output=True, encoding="utf8").stdout
+        return decode(subprocess.run(["git", *args], check=True, capture_output=True).stdout)
     except (FileNotFoundError, subprocess.CalledProcessError):
         return None

@@ -6,12 +6,11 @@ npm run reset -- 04    lesson 04
 
 import argparse
 import subprocess
+from contextlib import suppress
 from pathlib import Path
 
-import nbformat
-
 from exercise import exercise_of
-from notebooks import committed, find, git, is_unedited, keep_copy, stamped, text_of
+from notebooks import committed, find, git, is_unedited, keep_copy, read_notebook, stamped, text_of
 
 
 def fresh(entry: dict) -> tuple[str | None, str]:
@@ -20,7 +19,8 @@ def fresh(entry: dict) -> tuple[str | None, str]:
     if (text := committed(Path(entry["file"]), "HEAD")) and is_unedited(text):
         return text, state
     if "solution" in entry and (solution := committed(Path(entry["solution"]), "HEAD")):
-        return text_of(stamped(exercise_of(nbformat.reads(solution, 4)))), state
+        with suppress(ValueError):  # If the solution is damaged too, the history may still have the exercise.
+            return text_of(stamped(exercise_of(read_notebook(solution)))), state
     for commit in (git("log", "--format=%H", "--", entry["file"]) or "").split():
         if (older := committed(Path(entry["file"]), commit)) and is_unedited(older):
             return older, state

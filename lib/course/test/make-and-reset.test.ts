@@ -10,6 +10,10 @@ const [LESSON, EXERCISE, SOLUTION] = [
 ];
 const PYTHON = resolve('.venv/bin/python');
 const [MAKE, RESET] = [resolve('lib/course/make.py'), resolve('lib/course/reset.py')];
+const NULL_SOURCE = textOf({
+  ...notebookOf({}),
+  cells: [{ ...notebookOf({ answer: '' }).cells[0], source: null }],
+});
 
 function smallCourse(t: TestContext, timeLimitSeconds = 120) {
   const notebooks = [
@@ -71,6 +75,27 @@ test('a course that was made', async (t) => {
     assertResets(clone, 'git commit -am Answers');
   });
 
+  await t.test('is reset even if damaged notebooks were committed', () => {
+    const clone = copy('damaged');
+    clone.sh('git init; git add .; git commit -m Course');
+    clone.write({ [EXERCISE]: NULL_SOURCE, [SOLUTION]: NULL_SOURCE });
+    clone.sh('git commit -am Damage');
+    clone.run(PYTHON, RESET, '1');
+    assert.equal(clone.read(EXERCISE), made.read(EXERCISE));
+    assert.equal(clone.read(clone.keptIn('exercises')[0]), NULL_SOURCE);
+  });
+
+  await t.test('is reset even if an editor saved it in UTF-16', () => {
+    const utf16 = { [LESSON]: Buffer.from(`\ufeff${made.read(LESSON)}`, 'utf16le') };
+    const [clone, zip] = [copy('utf16-clone').write(utf16), copy('utf16-zip').write(utf16)];
+    clone.sh('git init; git add .; git commit -m Course');
+    keepOriginal(zip);
+    for (const course of [clone, zip]) {
+      course.run(PYTHON, RESET, '01');
+      assert.equal(course.read(LESSON), made.read(LESSON));
+    }
+  });
+
   await t.test('is reset without history and without solutions', () => {
     const zip = copy('zip');
     zip.sh('rm -r solutions');
@@ -96,6 +121,15 @@ test('--solved fills the answers in, and --to keeps a copy of answers that it re
     files.map((file) => course.cells(file).answer),
     ['0', '42'],
   );
+});
+
+test('make reports a cell without text, and keeps a copy of an exercise that has one', (t) => {
+  const course = smallCourse(t).write({ [LESSON]: NULL_SOURCE, [EXERCISE]: NULL_SOURCE });
+  const { stdout } = course.attempt(PYTHON, MAKE, '01');
+  assert.match(stdout, /Cell 1 has no valid type or text[^]*\n0 passed, 1 failed, 0 skipped\n$/);
+  assert.equal(course.read(LESSON), NULL_SOURCE);
+  course.run(PYTHON, MAKE, '--to', 'exercises');
+  assert.equal(course.read(course.keptIn('exercises')[0]), NULL_SOURCE);
 });
 
 test('a cell that lacks ZooKeeper keeps its output, and counts as skipped', (t) => {
