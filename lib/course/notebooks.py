@@ -22,6 +22,21 @@ def find(numbers: list[str]) -> list[dict]:
     return [entry for entry in entries if not numbers or any(matches(entry, number) for number in numbers)]
 
 
+def find_each(names: list[str]) -> list[dict]:
+    """Returns the one entry that each name identifies, and exits if a name matches no entry or several."""
+    found = []
+    for name in names:
+        # A solution's path doesn't count, because it names another file than the entry's exercise.
+        entries = [entry for entry in find([name]) if name == entry["number"] or name in entry["file"]]
+        if not entries:
+            raise SystemExit(f'"{name}" matches only solutions, so nothing was changed. Name a lesson or an exercise.')
+        if len(entries) > 1:
+            choices = "".join(f"\n  {entry['number']:>2}  {entry['file']}" for entry in entries)
+            raise SystemExit(f'"{name}" matches several notebooks, so nothing was changed. Use their numbers:{choices}')
+        found += entries
+    return [entry for entry in MANIFEST["notebooks"] if entry in found]
+
+
 def matches(entry: dict, name: str) -> bool:
     if name.isdigit() or not name:
         return entry["number"] == name

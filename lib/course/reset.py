@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from exercise import exercise_of
-from notebooks import committed, find, git, is_unedited, keep_copy, read_notebook, stamped, text_of
+from notebooks import committed, find_each, git, is_unedited, keep_copy, read_notebook, stamped, text_of
 
 
 def fresh(entry: dict) -> tuple[str | None, str]:
@@ -28,9 +28,9 @@ def fresh(entry: dict) -> tuple[str | None, str]:
 
 
 parser = argparse.ArgumentParser("npm run reset --", None, __doc__, formatter_class=argparse.RawTextHelpFormatter)
-parser.add_argument("numbers", nargs="+", help="of lessons (04) and exercises (1)")
+parser.add_argument("numbers", nargs="+", help="of lessons (04) and exercises (1), or parts of names that match one each")
 
-entries = find(parser.parse_args().numbers)
+entries = find_each(parser.parse_args().numbers)
 # The copy that's kept should be a notebook that opens, and git shouldn't stay in mid-merge.
 if git("ls-files", "--unmerged") and subprocess.run(["node", "lib/course/update/main.mjs", "--rescue"]).returncode:
     raise SystemExit(1)

@@ -75,6 +75,22 @@ test('a course that was made', async (t) => {
     assertResets(clone, 'git commit -am Answers');
   });
 
+  await t.test('is reset only where a name identifies one notebook', () => {
+    const clone = copy('named');
+    clone.sh('git init; git add .; git commit -m Course');
+    for (const file of [LESSON, EXERCISE]) clone.edit(file, { answer: 'mine' });
+    const before = clone.sh('git status --short; git diff');
+    const ambiguous = clone.attempt(PYTHON, RESET, '01', 'e');
+    assert.equal(ambiguous.status, 1);
+    assert.match(ambiguous.stderr, /"e" matches several.*\n +01 +notebooks.*\n +1 +exercises/);
+    assert.match(clone.attempt(PYTHON, RESET, SOLUTION).stderr, /matches only solutions/);
+    assert.equal(clone.sh('git status --short; git diff'), before);
+
+    clone.run(PYTHON, RESET, '1-b');
+    assert.equal(clone.read(EXERCISE), made.read(EXERCISE));
+    assert.equal(clone.cells(LESSON).answer, 'mine');
+  });
+
   await t.test('is reset even if damaged notebooks were committed', () => {
     const clone = copy('damaged');
     clone.sh('git init; git add .; git commit -m Course');
@@ -114,7 +130,7 @@ test('a course that was made', async (t) => {
 
 test('--solved fills the answers in, and --to keeps a copy of answers that it replaces', (t) => {
   const course = smallCourse(t);
-  course.run(PYTHON, MAKE, '--solved', 'out');
+  course.run(PYTHON, MAKE, '--solved', 'out', 'e'); // Unlike reset, make accepts a name with several matches.
   course.run(PYTHON, MAKE, '--to', 'out');
   const files = ['out/1-b.ipynb', ...course.keptIn('out')];
   assert.deepEqual(
