@@ -1,15 +1,12 @@
-"""Keeps progress reports out of saved notebooks, because they appear only in a first run or a slow one."""
+"""Keeps progress reports out of saved notebooks, because they appear only in a first run or a slow one.
 
-import re
+`make` always runs the course's own kernel. There the library reports its progress through the kernel's progress line
+(kernel/progress.ts) instead of stderr, and that line is marked in its metadata.
+"""
+
 from typing import Any, TypedDict
 
 Output = dict[str, Any]
-
-# Plain tslab has no progress line, so the library prints these sentences to stderr there.
-PRINTED_PROGRESS = re.compile(
-    r"^(Installing \w+ from conda-forge …|\w+ is installed\.|The installation failed\. .* …|race: .* so far, .*)\n",
-    re.M,
-)
 
 
 class Cell(TypedDict, total=False):
@@ -17,21 +14,19 @@ class Cell(TypedDict, total=False):
 
 
 def drop_progress(cells: list[Cell]) -> None:
+    """Removes the progress lines from the outputs of these cells."""
     for cell in cells:
         if "outputs" in cell:
             cell["outputs"] = without_progress(cell["outputs"])
 
 
 def without_progress(outputs: list[Output]) -> list[Output]:
+    """Returns the outputs without progress lines, and joins the parts of stdout that such a line had separated."""
     kept: list[Output] = []
     for output in outputs:
-        if output.get("metadata", {}).get("progress"):  # the progress line of the course's kernel
+        if output.get("metadata", {}).get("progress"):
             continue
-        if output.get("name") == "stderr":
-            output["text"] = PRINTED_PROGRESS.sub("", "".join(output["text"]))
-            if not output["text"]:
-                continue
-        if kept and kept[-1].get("name") == output.get("name") == "stdout":  # progress had split it
+        if kept and kept[-1].get("name") == output.get("name") == "stdout":
             kept[-1]["text"] = "".join([*kept[-1]["text"], *output["text"]])
         else:
             kept.append(output)

@@ -10,6 +10,7 @@ const [LESSON, EXERCISE, SOLUTION] = [
 ];
 const PYTHON = resolve('.venv/bin/python');
 const [MAKE, RESET] = [resolve('lib/course/make.py'), resolve('lib/course/reset.py')];
+const REPORT_PROGRESS = "Reflect.get(globalThis, Symbol.for('Jupyter.progress'))";
 const NULL_SOURCE = textOf({
   ...notebookOf({}),
   cells: [{ ...notebookOf({ answer: '' }).cells[0], source: null }],
@@ -27,7 +28,7 @@ function smallCourse(t: TestContext, timeLimitSeconds = 120) {
       'lib/manifest.json': JSON.stringify({ format: 3, notebooks }),
       'exercises/README.md': '',
       [LESSON]: textOf(
-        notebookOf({ slow: "console.error('race: 9 orderings so far, 5 s\\nkept ✓')" }),
+        notebookOf({ slow: `${REPORT_PROGRESS}('Working …'); console.error('kept ✓')` }),
       ),
       [SOLUTION]: textOf(notebookOf({ title: '// Title', answer })),
     });
@@ -66,7 +67,9 @@ test('a course that was made', async (t) => {
   });
 
   await t.test('has no lines of progress', () => {
-    assert.deepEqual(JSON.parse(made.read(LESSON)).cells[0].outputs[0].text, ['kept ✓\n']);
+    assert.deepEqual(JSON.parse(made.read(LESSON)).cells[0].outputs, [
+      { name: 'stderr', output_type: 'stream', text: ['kept ✓\n'] },
+    ]);
   });
 
   await t.test('is reset even if the changes were committed', () => {

@@ -24,10 +24,7 @@ test("the kernel's progress line is not saved, and the output around it is joine
   ]);
 });
 
-test('the progress that plain tslab prints is not saved, but errors are', () => {
-  const install = 'Installing etcd from conda-forge …\netcd is installed.\n';
-  const failure = "The installation failed. Looking for the system's etcd …\n";
-  assert.deepEqual(saved([stream('stderr', `${install}${failure}boom\n`)]), [
-    stream('stderr', 'boom\n'),
-  ]);
+test('what a cell prints to stderr is saved, even if it reads like a progress report', () => {
+  const printed = [stream('stderr', 'etcd is installed.\nboom\n')];
+  assert.deepEqual(saved(printed), printed);
 });
