@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { parseNotebook } from '../../grade/runner/read-notebook';
 import { Directory, notebookOf, textOf } from './scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
@@ -20,6 +21,7 @@ function courses(t: TestContext) {
     }),
     'lib/changed.ts': '1\n2\n3\n4\n',
     'lib/dropped.ts': 'dropped',
+    'lib/unchanged.ts': 'unchanged',
     [EXERCISE]: textOf(notebookOf({ text: 'text', first: 'stub 1', second: 'stub 2' })),
   });
   course.sh(
@@ -124,6 +126,40 @@ test('other files are merged by line, or kept beside the new one', (t) => {
     mine.read(file),
   );
   assert.deepEqual(texts, ['one\n2\n3\nfour\n', 'new', 'mine']);
+});
+
+test('a file that the learner deleted stays deleted, whether or not the course changed it', (t) => {
+  const { mine } = courses(t);
+  const deleted = [EXERCISE, 'lib/changed.ts', 'lib/unchanged.ts'];
+  mine.run('rm', ...deleted);
+  assert.match(mine.run('node', MAIN), /lib\/changed.ts: you deleted it/);
+  assert.deepEqual(
+    deleted.filter((file) => mine.has(file)),
+    [],
+  );
+  assert.ok(mine.has('lib/new.ts'));
+});
+
+test("the learner's metadata is kept, and the course's new metadata arrives", (t) => {
+  const { course, mine } = courses(t);
+  const kernelspec = { display_name: 'A new label', name: 'tslab' };
+  const theirs = JSON.parse(course.read(EXERCISE));
+  theirs.metadata = { kernelspec };
+  for (const cell of theirs.cells) cell.metadata = { editable: true };
+  course.write({ [EXERCISE]: textOf(theirs) }).sh(COMMIT);
+  const worked = JSON.parse(mine.read(EXERCISE));
+  worked.metadata.authors = [{ name: 'Me' }];
+  for (const cell of worked.cells) cell.metadata = { tags: ['mine'] };
+  mine.write({ [EXERCISE]: textOf(worked) }).run('node', MAIN);
+
+  const { metadata, cells } = parseNotebook(mine.read(EXERCISE));
+  assert.deepEqual(metadata, { authors: [{ name: 'Me' }], kernelspec });
+  // The course edited the first of these cells, the learner the second, and both edited the third.
+  for (const id of ['text', 'first', 'second']) {
+    const cell = cells.find((each) => each.id === id)!;
+    assert.deepEqual(cell.metadata, { editable: true, tags: ['mine'] }, id);
+  }
+  assert.deepEqual(mine.keptIn('exercises'), []);
 });
 
 const copies = {
