@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { parseNotebook } from '../../grade/runner/read-notebook';
 import { manifest } from '../../manifest';
 import { Directory } from './scratch';
 import { scores, withJupyterLab } from './terminal';
@@ -10,7 +11,11 @@ const exercises = manifest.filter(({ kind }) => kind === 'exercise');
 const UPDATE = 'node lib/course/update/main.mjs';
 const FIRST_UPDATE = `git fetch; git restore --source=@{upstream} lib/course/update; ${UPDATE}`;
 
-function solvedClone(t: TestContext, commit: string) {
+/**
+ * Returns a learner's clone of a release, in which the model answers are saved but not committed. Its
+ * upstream is `../course`, which holds what's committed today.
+ */
+function cloneReleaseWithAnswers(t: TestContext, commit: string): Directory {
   const root = Directory.scratch(t);
   root.run('git', 'clone', '--quiet', resolve('.'), 'course');
   root.sh(
@@ -30,6 +35,25 @@ function assertFullMarks(output: string) {
   for (const score of scores(output)) assert.match(score, /^([1-9]\d*)\/\1$/);
 }
 
+test('a clone of ff20d2e is updated by its own `npm run update`, and keeps full marks', (t) => {
+  const mine = cloneReleaseWithAnswers(t, 'ff20d2e');
+  const course = mine.at('../course');
+  assert.match(mine.npm('update'), /The course is updated/);
+
+  assert.equal(mine.sh('git rev-parse HEAD'), course.sh('git rev-parse HEAD'));
+  assert.equal(mine.sh('git status --short'), exercises.map(({ file }) => ` M ${file}\n`).join(''));
+  assert.deepEqual([...mine.keptIn('exercises'), ...mine.keptIn('notebooks')], []);
+  for (const { file } of exercises) {
+    const [updated, shipped] = [mine, course].map((each) => parseNotebook(each.read(file)));
+    assert.deepEqual(updated.metadata, shipped.metadata, file);
+  }
+  assertFullMarks(
+    mine.run('node', resolve('lib/dist/course/commands/grade.js'), '--json', 'exercises'),
+  );
+  // This second run uses the updater that the first one brought in.
+  assert.equal(mine.npm('update'), 'The course is up to date.\n');
+});
+
 const ways = {
   'that has no update command': FIRST_UPDATE,
   'after stash, pull and pop': `git stash; git pull; git stash pop || true; ${UPDATE}`,
@@ -37,7 +61,7 @@ const ways = {
 };
 for (const [way, commands] of Object.entries(ways)) {
   test(`a clone of 11eaa0b ${way} keeps full marks`, (t) => {
-    const mine = solvedClone(t, '11eaa0b');
+    const mine = cloneReleaseWithAnswers(t, '11eaa0b');
     mine.sh(commands);
     assert.equal(
       mine.sh('git diff --name-only @{upstream}'),
@@ -50,7 +74,7 @@ for (const [way, commands] of Object.entries(ways)) {
 }
 
 test('a clone of 3f904b6 keeps its notebooks, and legacy grades and opens them', async (t) => {
-  const mine = solvedClone(t, '3f904b6');
+  const mine = cloneReleaseWithAnswers(t, '3f904b6');
   const solved = exercises.map(({ file }) => mine.read(file));
   assert.match(mine.sh(FIRST_UPDATE), /npm run legacy -- grade exercises\/1-/);
   assert.equal(mine.sh('git status --short'), '');
