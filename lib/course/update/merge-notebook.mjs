@@ -6,6 +6,25 @@ import { shortHash, sourceOf } from './notebook.mjs';
 /** @typedef {SavedCell & { id: string }} Cell A cell that is certain to have an id. */
 /** @typedef {Map<string, Cell>} Cells by id, in their order */
 
+/** @typedef {(typeof ORDER_IN_GAP)[number]} Origin */
+
+/**
+ * Both sides can have cells of their own in the gap between two cells that they share. This is the
+ * order in which those cells are merged.
+ */
+const ORDER_IN_GAP = /** @type {const} */ ([
+  // Cutting and pasting an answer gives it a new id, so its stub looks deleted. If the stub is restored,
+  // it has to run before the answer, or it would replace the answer.
+  'deleted by the learner',
+  "only in the learner's notebook",
+  'added by the course',
+  // A notice describes the cell that follows it, so nothing may be inserted after it.
+  'notice from an update',
+]);
+
+/** The ids of the cells that an update adds to explain a conflict begin with this. */
+const NOTICE_ID_PREFIX = 'update-';
+
 const ONLY_IMPORTS = /^(\s*import\b[^;]*;)+\s*$/;
 
 /**
@@ -71,7 +90,7 @@ function mergeCell(base, mine, theirs) {
  */
 function courseVersion(cell) {
   const source = sourceOf(cell);
-  const id = `update-${shortHash(cell.id + source)}`;
+  const id = NOTICE_ID_PREFIX + shortHash(cell.id + source);
   const says =
     "An update changed the next cell, which you had edited. This is the course's new version:";
   if (cell.cell_type === 'code' && ONLY_IMPORTS.test(source)) {
@@ -97,7 +116,7 @@ function removalNotice(cell) {
   const text =
     '**An update removed the next cell from the course.** It was kept because you had edited it. ' +
     'It may depend on other cells that have changed, so delete it if you no longer need it.';
-  const id = `update-${shortHash(`removed ${cell.id}`)}`;
+  const id = NOTICE_ID_PREFIX + shortHash(`removed ${cell.id}`);
   return { cell_type: 'markdown', id, metadata: {}, source: lines(text) };
 }
 
@@ -107,34 +126,45 @@ function lines(text) {
 }
 
 /**
- * The learner's order, unless the course has moved cells. What the other side alone has stays
- * behind the cell that it followed.
+ * Returns the ids of both sides' cells in their merged order. That is the learner's order, unless the
+ * course has moved cells. A cell that only the other side has is inserted after the cell that it
+ * follows on that side.
  *
  * @param {Cells} base @param {Cells} mine @param {Cells} theirs
+ * @returns {string[]}
  */
 function mergeOrder(base, mine, theirs) {
-  const isInSameOrder = isDeepStrictEqual(
+  const courseKeptOrder = isDeepStrictEqual(
     [...theirs.keys()].filter((id) => base.has(id)),
     [...base.keys()].filter((id) => theirs.has(id)),
   );
-  const [leading, other] = isInSameOrder ? [mine, theirs] : [theirs, mine];
-  // Among cells that follow the same one. A restored stub must come before the learner's cell, which
-  // may be the answer under a new id, after cut and paste.
-  const rank = (/** @type {string} */ id) => {
-    if (id.startsWith('update-')) return 3; // belongs to the cell after it
-    if (mine.has(id)) return 1;
-    return base.has(id) ? 0 : 2;
-  };
+  const [leading, other] = courseKeptOrder ? [mine, theirs] : [theirs, mine];
+  const placeInGap = (/** @type {string} */ id) => ORDER_IN_GAP.indexOf(originOf(id, base, mine));
   const order = [...leading.keys()];
-  let next = 0;
+  let position = 0;
   for (const id of other.keys()) {
     if (!leading.has(id)) {
-      while (next < order.length && !other.has(order[next]) && rank(order[next]) < rank(id)) next++;
-      order.splice(next, 0, id);
+      // The gap ends at the next cell that both sides have.
+      const endsSearch = (/** @type {string} */ next) =>
+        other.has(next) || placeInGap(next) >= placeInGap(id);
+      while (position < order.length && !endsSearch(order[position])) position++;
+      order.splice(position, 0, id);
     }
-    next = order.indexOf(id) + 1;
+    position = order.indexOf(id) + 1;
   }
   return order;
+}
+
+/**
+ * Returns why only one side has this cell.
+ *
+ * @param {string} id @param {Cells} base @param {Cells} mine
+ * @returns {Origin}
+ */
+function originOf(id, base, mine) {
+  if (id.startsWith(NOTICE_ID_PREFIX)) return 'notice from an update';
+  if (mine.has(id)) return "only in the learner's notebook";
+  return base.has(id) ? 'deleted by the learner' : 'added by the course';
 }
 
 /**
