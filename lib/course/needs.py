@@ -6,7 +6,7 @@ import subprocess
 
 from nbformat import NotebookNode
 
-# What stands in a notebook that needs the program: a call, or a cell's tag.
+# A notebook needs a program if it contains one of these calls or cell tags.
 SIGNS = {
     "redis": ["startRedis"],
     "postgres": ["startPostgres", "check('4."],
@@ -18,16 +18,18 @@ SIGNS = {
 
 
 def prepare_programs(notebooks: str) -> dict[str, str]:
-    """Returns the programs that can't be had, each with a sentence on how to get it."""
+    """Installs the programs that these notebooks need. Returns those that are still missing, each with advice."""
     programs = [program for program, signs in SIGNS.items() if any(sign in notebooks for sign in signs)]
     if not programs:
         return {}
-    answer = subprocess.check_output(["node", "lib/dist/course/commands/offline.js", "--json", *programs])
-    os.environ["LEASE_LAB_OFFLINE"] = "1"  # a second attempt would print its progress into a cell's output
-    missing: dict[str, str] = json.loads(answer)["missing"]
+    reply = subprocess.check_output(["node", "lib/dist/course/commands/offline.js", "--json", *programs])
+    # A cell must not try a failed installation again, because that would count against its time limit.
+    os.environ["LEASE_LAB_OFFLINE"] = "1"
+    missing: dict[str, str] = json.loads(reply)["missing"]
     return missing
 
 
 def reason_to_skip(cell: NotebookNode, missing: dict[str, str]) -> str | None:
+    """Returns the advice for a missing program that the cell's tags ask for, or None if the cell can run."""
     tags = cell.metadata.get("tags", [])
     return next((reason for program, reason in missing.items() if f"needs-{program}" in tags), None)

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { parseNotebook, sourceOf } from '../../grade/runner/read-notebook';
 
-/** As in a new terminal: nothing of this course's set-up, and none of the user's git settings. */
+/** The environment of a new terminal, without this course's set-up or the user's git settings. */
 const TERMINAL = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(
@@ -21,51 +21,58 @@ const TERMINAL = {
   GIT_CONFIG_GLOBAL: '/dev/null',
 };
 
+/** A directory in which a test writes files and runs commands. */
 export class Directory {
   env: NodeJS.ProcessEnv = { ...TERMINAL };
 
   constructor(readonly path: string) {}
 
-  /** Has a space in its path, and is removed after the test. */
+  /** Returns a new directory that has a space in its path, and is removed after the test. */
   static scratch(t: { after(cleanUp: () => void): void }): Directory {
     const path = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'lease-lab test-')));
     t.after(() => fs.rmSync(path, { recursive: true, force: true, maxRetries: 5 }));
     return new Directory(path);
   }
 
+  /** Returns the directory at a path relative to this one. */
   at(name: string): Directory {
     return new Directory(join(this.path, name));
   }
 
+  /** Runs a program, and returns its status and output even if it fails. */
   attempt(program: string, ...args: string[]) {
     return spawnSync(program, args, { cwd: this.path, env: this.env, encoding: 'utf8' });
   }
 
-  /** Returns what the program printed, and fails if it does. */
+  /** Runs a program, asserts that it succeeds, and returns its output. */
   run(program: string, ...args: string[]): string {
     const { status, stdout, stderr } = this.attempt(program, ...args);
     assert.equal(status, 0, `${program} ${args.join(' ')}\n${stdout}${stderr}`);
     return stdout;
   }
 
+  /** Runs an npm script, asserts that it succeeds, and returns its output. */
   npm(script: string, ...args: string[]): string {
     return this.run('npm', 'run', '--silent', script, '--', ...args);
   }
 
-  /** Runs a line of shell, in which git knows a name. */
+  /** Runs a line of shell in which git can commit, and returns its output. */
   sh(line: string): string {
     const git = 'git() { command git -c user.name=Test -c user.email=test@localhost "$@"; }';
     return this.run('sh', '-ec', `${git}; ${line}`);
   }
 
+  /** Returns the text of a file. */
   read(file: string): string {
     return fs.readFileSync(join(this.path, file), 'utf8');
   }
 
+  /** Returns whether a file exists. */
   has(file: string): boolean {
     return fs.existsSync(join(this.path, file));
   }
 
+  /** Writes files, given by their paths, and returns this directory. */
   write(files: Record<string, string | Buffer>): this {
     for (const [file, content] of Object.entries(files)) {
       fs.mkdirSync(dirname(join(this.path, file)), { recursive: true });
@@ -80,7 +87,7 @@ export class Directory {
     return this;
   }
 
-  /** A notebook's sources, by cell id. */
+  /** Returns a notebook's sources by cell id. */
   cells(file: string): Record<string, string> {
     const { cells } = parseNotebook(this.read(file));
     return Object.fromEntries(cells.map((cell) => [cell.id, sourceOf(cell)]));
@@ -97,13 +104,14 @@ export class Directory {
     this.write({ [file]: textOf(notebook) });
   }
 
+  /** Returns the paths of the copies that `update`, `make` or `reset` kept in a subdirectory. */
   keptIn(directory: string): string[] {
     const names = fs.readdirSync(join(this.path, directory));
     return names.filter((name) => name.includes('.kept-')).map((name) => join(directory, name));
   }
 }
 
-/** The real course without a learner's changes: what's committed, or outside a clone its original. */
+/** Copies the real course without a learner's changes: what's committed, or else its original. */
 export function copyShippedCourse(to: string): void {
   const original = '.lease-lab/original';
   if (!fs.existsSync(original)) {
@@ -113,6 +121,7 @@ export function copyShippedCourse(to: string): void {
   fs.cpSync(original, to, { recursive: true });
 }
 
+/** Returns a notebook of code cells, from their sources by id. */
 export function notebookOf(sources: Record<string, string>) {
   const cells = Object.entries(sources).map(([id, source]) => ({
     cell_type: 'code',
@@ -125,4 +134,5 @@ export function notebookOf(sources: Record<string, string>) {
   return { cells, metadata: {}, nbformat: 4, nbformat_minor: 5 };
 }
 
+/** Returns a notebook's text as JupyterLab would save it. */
 export const textOf = (notebook: object): string => `${JSON.stringify(notebook, null, 1)}\n`;

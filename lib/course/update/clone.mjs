@@ -1,4 +1,5 @@
-// In a clone, git knows which release the learner started from, and ends up as after a `git pull`.
+// Finds the two releases of an update in a git clone. The history shows which release the learner
+// started from, and afterwards the branch is where a `git pull` would have left it.
 import { join } from 'node:path';
 import { inScratchDirectory, isSame, readFile } from './files.mjs';
 import { fetchCommit, git, gitList, identity, readCommit, readIndex, tryGit } from './git.mjs';
@@ -8,10 +9,16 @@ import { NO_SOURCE } from './source.mjs';
 
 /** @import { Files } from './files.mjs' */
 
-/** @param {string} source @returns {import('./update.mjs').Releases} */
+/**
+ * Fetches the newer course, by default from the branch's upstream, and returns the releases to
+ * merge.
+ *
+ * @param {string} source
+ * @returns {import('./update.mjs').Releases}
+ */
 export function releasesOfClone(source = upstream()) {
   if (readFile(source))
-    throw new Error(`A clone is updated from a git URL, and ${source} is a file.`);
+    throw new Error(`A clone can't be updated from the file ${source}. Name a git URL instead.`);
   const head = git(['rev-parse', 'HEAD']);
   const target = fetchCommit(source);
   const ancestor = tryGit(['merge-base', head, target]);
@@ -25,6 +32,7 @@ export function releasesOfClone(source = upstream()) {
   return { base, theirs, record };
 }
 
+/** Returns the current branch's upstream as `remote#branch`. */
 function upstream() {
   const branch = git(['branch', '--show-current']);
   const remote = tryGit(['config', `branch.${branch}.remote`]) ?? 'origin';
@@ -33,8 +41,9 @@ function upstream() {
 }
 
 /**
- * A repository that was made from a template or a zip shares no history with the course. Its first
- * commit may also hold the learner's own files, which mustn't look as if the course had dropped them.
+ * Returns the base for a repository that was made from a template or a zip, and so shares no history
+ * with the course. Its first commit may also hold the learner's own files. Those are left out,
+ * because the merge would otherwise conclude that the course had deleted them.
  *
  * @param {Files} theirs
  */
@@ -45,9 +54,13 @@ function firstCommit(theirs) {
 }
 
 /**
- * Merges what the learner has committed. What's uncommitted stays uncommitted.
+ * Merges the newer course into what the learner has committed, and returns the merge commit. It uses
+ * a temporary index, so that uncommitted work stays uncommitted.
  *
- * @param {string} head @param {string} target @param {Files} base @param {Files} theirs
+ * @param {string} head
+ * @param {string} target
+ * @param {Files} base
+ * @param {Files} theirs
  */
 function commitMerge(head, target, base, theirs) {
   const committed = readCommit(head);
@@ -66,7 +79,13 @@ function commitMerge(head, target, base, theirs) {
   return git([...identity(), 'commit-tree', tree, ...parents, '-m', 'Update the course']);
 }
 
-/** @param {string} from @param {string} to */
+/**
+ * Moves the branch and the index to another commit without touching the working tree. A staged
+ * change that this replaces is backed up first.
+ *
+ * @param {string} from
+ * @param {string} to
+ */
 function moveHead(from, to) {
   const paths = gitList(['diff-tree', '-r', '--name-only', from, to]);
   const [committed, staged] = [readCommit(from), readIndex(0)];
@@ -77,7 +96,12 @@ function moveHead(from, to) {
   git(['update-ref', '-m', 'npm run update', 'HEAD', to, from]);
 }
 
-/** Or the next commit would bring them back. @param {Files} course */
+/**
+ * Unstages the course's files that were staged with conflict marks. The update has resolved the
+ * marks in the working tree, but the learner's next commit would take them from the index.
+ *
+ * @param {Files} course
+ */
 function unstageConflictMarks(course) {
   for (const [path, file] of readIndex(0)) {
     if (course.has(path) && hasConflictMarks(file)) git(['reset', '--quiet', '--', path]);

@@ -1,16 +1,19 @@
-// A course as a set of files: in a directory, and as the template that the npm package carries.
+// Reads and writes a course as a set of files, either in a directory or in the template from which the
+// npm package creates new courses.
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
 /** @typedef {{ content: Buffer, executable?: boolean }} File */
-/** @typedef {Map<string, File>} Files by their paths in the course */
+/** @typedef {Map<string, File>} Files Files by their paths in the course. */
 
-/** What the commands keep for themselves. Git ignores it. */
+/** The directory in which the commands keep their own state. Git ignores it. */
 export const STATE = '.lease-lab';
 
-/** One file, because npm leaves .gitignore and package-lock.json out of a package. */
+/**
+ * The template is one archive, because npm leaves .gitignore and package-lock.json out of a package.
+ */
 export const TEMPLATE = 'lib/dist/template.json.gz';
 
 /** The course's own files, apart from the notebooks, which the manifest lists. */
@@ -35,7 +38,12 @@ const SHIPPED = [
 ];
 const GENERATED = /^lib\/dist$|\/(__pycache__|node_modules|\.[^/]*)$/;
 
-/** @param {string} directory @returns {Files} */
+/**
+ * Returns the course's own files in a directory, or no files if the directory isn't a course.
+ *
+ * @param {string} directory
+ * @returns {Files}
+ */
 export function readCourse(directory) {
   const manifest = readFile(join(directory, 'lib/manifest.json'));
   if (!manifest) return new Map();
@@ -45,19 +53,33 @@ export function readCourse(directory) {
   return readFiles(directory, [...SHIPPED, ...listed]);
 }
 
-/** @param {string} directory @param {string[]} paths of files and directories @returns {Files} */
+/**
+ * Returns the files at these paths in a directory, including those in subdirectories. Missing and
+ * generated files are left out.
+ *
+ * @param {string} directory
+ * @param {string[]} paths
+ * @returns {Files}
+ */
 export function readFiles(directory, paths = fs.readdirSync(directory)) {
   /** @param {string} path @returns {[string, File][]} */
   const read = (path) => {
-    const whole = join(directory, path);
-    if (GENERATED.test(path) || !fs.existsSync(whole)) return [];
-    const file = readFile(whole);
-    return file ? [[path, file]] : fs.readdirSync(whole).flatMap((name) => read(`${path}/${name}`));
+    const fullPath = join(directory, path);
+    if (GENERATED.test(path) || !fs.existsSync(fullPath)) return [];
+    const file = readFile(fullPath);
+    return file
+      ? [[path, file]]
+      : fs.readdirSync(fullPath).flatMap((name) => read(`${path}/${name}`));
   };
   return new Map(paths.flatMap(read));
 }
 
-/** @param {string} path @returns {File | undefined} */
+/**
+ * Returns a file, or `undefined` if there's no regular file at that path.
+ *
+ * @param {string} path
+ * @returns {File | undefined}
+ */
 export function readFile(path) {
   if (!fs.existsSync(path)) return undefined;
   const stats = fs.statSync(path);
@@ -65,7 +87,12 @@ export function readFile(path) {
   return { content: fs.readFileSync(path), executable: (stats.mode & 0o100) !== 0 };
 }
 
-/** Replaces a file atomically, or deletes it. @param {string} path @param {File | undefined} file */
+/**
+ * Replaces a file atomically, or deletes it if `file` is `undefined`.
+ *
+ * @param {string} path
+ * @param {File | undefined} file
+ */
 export function writeFile(path, file) {
   if (!file) return fs.rmSync(path, { force: true });
   fs.mkdirSync(dirname(path), { recursive: true });
@@ -74,27 +101,46 @@ export function writeFile(path, file) {
   fs.renameSync(partial, path);
 }
 
-/** @param {string} directory @param {Files} files */
+/**
+ * Writes the files into a directory.
+ *
+ * @param {string} directory
+ * @param {Files} files
+ */
 export function writeFiles(directory, files) {
   for (const [path, file] of files) writeFile(join(directory, path), file);
 }
 
-/** @param {File | undefined} one @param {File | undefined} other */
+/**
+ * Returns whether two files have the same content, or are both missing.
+ *
+ * @param {File | undefined} one
+ * @param {File | undefined} other
+ */
 export function isSame(one, other) {
   return one && other ? one.content.equals(other.content) : one === other;
 }
 
-/** @param {string} directory of a course, to which its template is added */
+/**
+ * Packs the course in a directory into a template, and writes that into the same directory.
+ *
+ * @param {string} directory
+ */
 export function writeTemplate(directory) {
   const rows = [...readCourse(directory)].map(([path, { content, executable }]) => [
     path,
-    content.toString('latin1'), // keeps every byte, and compresses better than base64
+    content.toString('latin1'), // Latin-1 keeps every byte, and compresses better than base64.
     executable,
   ]);
   writeFile(join(directory, TEMPLATE), { content: gzipSync(JSON.stringify(rows)) });
 }
 
-/** @param {string} directory of the package @returns {Files} */
+/**
+ * Returns the files in the template of the package in a directory.
+ *
+ * @param {string} directory
+ * @returns {Files}
+ */
 export function readTemplate(directory) {
   /** @type {[string, string, boolean][]} */
   const rows = JSON.parse(gunzipSync(fs.readFileSync(join(directory, TEMPLATE))).toString());
@@ -106,7 +152,13 @@ export function readTemplate(directory) {
   );
 }
 
-/** @template T @param {(directory: string) => T} work @returns {T} */
+/**
+ * Calls `work` with a temporary directory, removes the directory, and returns what `work` returned.
+ *
+ * @template T
+ * @param {(directory: string) => T} work
+ * @returns {T}
+ */
 export function inScratchDirectory(work) {
   const directory = fs.mkdtempSync(join(tmpdir(), 'lease-lab-update-'));
   try {

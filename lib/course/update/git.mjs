@@ -1,14 +1,26 @@
+// Runs git, and reads files from its commits and its index.
 import { spawnSync } from 'node:child_process';
 
 /** @import { Files } from './files.mjs' */
 /** @typedef {{ cwd?: string, input?: string | Buffer, env?: Record<string, string> }} Options */
 
-/** @param {string[]} args @param {Options} [options] @returns {string} what it printed */
+/**
+ * Runs git and returns its output. Throws if git fails.
+ *
+ * @param {string[]} args
+ * @param {Options} [options]
+ * @returns {string}
+ */
 export function git(args, options) {
   return run(args, options).toString().trimEnd();
 }
 
-/** For questions to which git says no by failing. @param {string[]} args */
+/**
+ * Runs git and returns its output, or `undefined` if it fails, which is how some commands say no.
+ *
+ * @param {string[]} args
+ * @returns {string | undefined}
+ */
 export function tryGit(args) {
   try {
     return git(args);
@@ -17,41 +29,75 @@ export function tryGit(args) {
   }
 }
 
-/** For commands that print a list. @param {string[]} args @param {Options} [options] */
+/**
+ * Runs a git command that prints a list, and returns the items.
+ *
+ * @param {string[]} args
+ * @param {Options} [options]
+ * @returns {string[]}
+ */
 export function gitList([command, ...args], options) {
   return git([command, '-z', ...args], options)
     .split('\0')
     .filter(Boolean);
 }
 
-/** Options that let git commit, also where it has never been told a name. */
+/**
+ * Returns the options that git needs to commit if the learner has never configured a name.
+ *
+ * @returns {string[]}
+ */
 export function identity() {
   if (tryGit(['var', 'GIT_COMMITTER_IDENT'])) return [];
   return ['-c', 'user.name=Lease Lab update', '-c', 'user.email=update@localhost'];
 }
 
-/** @param {string} source `URL` or `URL#branch` @param {Options} [options] @returns {string} the commit */
+/**
+ * Fetches a source, and returns the hash of its latest commit.
+ *
+ * @param {string} source `URL` or `URL#branch`
+ * @param {Options} [options]
+ * @returns {string}
+ */
 export function fetchCommit(source, options) {
   const [, url = source, branch = 'HEAD'] = /^(.*)#([^#]+)$/.exec(source) ?? [];
   git(['fetch', '--quiet', '--', url, branch], options);
   return git(['rev-parse', 'FETCH_HEAD^{commit}'], options);
 }
 
-/** @param {string} commit @param {Options} [options] @returns {Files} */
+/**
+ * Returns all the files in a commit.
+ *
+ * @param {string} commit
+ * @param {Options} [options]
+ * @returns {Files}
+ */
 export function readCommit(commit, options) {
   return readBlobs(gitList(['ls-tree', '-r', commit], options), options);
 }
 
-/** @param {number} stage 0, or in a conflict 1 (base), 2 (HEAD) or 3 (incoming) @returns {Files} */
+/**
+ * Returns the files in one stage of the index. Stage 0 holds the files without a conflict. For the
+ * others, stage 1 holds the base, 2 the version in HEAD, and 3 the incoming version.
+ *
+ * @param {number} stage
+ * @returns {Files}
+ */
 export function readIndex(stage) {
   return readBlobs(gitList(['ls-files', '--stage']).filter((row) => row.includes(` ${stage}\t`)));
 }
 
-/** @param {string[]} rows of ls-tree or ls-files @param {Options} [options] @returns {Files} */
+/**
+ * Returns the files that rows of `git ls-tree` or `git ls-files --stage` describe.
+ *
+ * @param {string[]} rows
+ * @param {Options} [options]
+ * @returns {Files}
+ */
 function readBlobs(rows, options) {
   const entries = rows
     .map((row) => /^100(?<mode>\d+) (blob )?(?<hash>\w+).*?\t(?<path>.*)/s.exec(row)?.groups)
-    .filter((entry) => entry !== undefined); // links and submodules
+    .filter((entry) => entry !== undefined); // Symbolic links and submodules don't match.
   const input = entries.map(({ hash }) => `${hash}\n`).join('');
   const output = run(['cat-file', '--batch=%(objectsize)'], { ...options, input });
   /** @type {Files} */
@@ -60,7 +106,8 @@ function readBlobs(rows, options) {
   for (const { mode, path } of entries) {
     const start = output.indexOf('\n', offset) + 1;
     const end = start + Number(output.toString('utf8', offset, start));
-    if (Number.isNaN(end)) throw new Error(`Git has lost a version of ${path}: see \`git fsck\`.`);
+    if (Number.isNaN(end))
+      throw new Error(`The repository lacks a version of ${path}. Check it with: git fsck`);
     files.set(path, { content: output.subarray(start, end), executable: mode === '755' });
     offset = end + 1;
   }
@@ -73,5 +120,5 @@ function run(args, options) {
   const result = spawnSync('git', args, { ...options, env, maxBuffer: Infinity });
   if (result.status === 0) return result.stdout;
   const why = result.stderr?.toString().trim() ?? 'Is git installed?';
-  throw new Error(`This failed: git ${args.join(' ')}\n${why}`);
+  throw new Error(`This command failed: git ${args.join(' ')}\n${why}`);
 }

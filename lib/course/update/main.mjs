@@ -3,7 +3,8 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
-// An interrupted update may have replaced half of this directory, so it leaves a whole copy behind.
+// An interrupted update may have replaced only some of the files in this directory. In that case it has
+// left a complete copy of the updater behind, which finishes the job.
 const copy = '.lease-lab/updating/update.mjs';
 try {
   const { update } = await import(existsSync(copy) ? pathToFileURL(copy).href : './update.mjs');

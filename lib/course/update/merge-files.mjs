@@ -10,18 +10,21 @@ import { fileOf, haveSameSources, isFormat1, parseNotebook } from './notebook.mj
 
 /**
  * @typedef {object} Merged
- * @property {File} [file] without it, the file is deleted
- * @property {File} [setAside] the learner's version, where it couldn't be merged
- * @property {string[]} [notes]
+ * @property {File} [file] The new content. If there is none, the file is deleted.
+ * @property {File} [setAside] The learner's version, if it couldn't be merged.
+ * @property {string[]} [notes] What the learner is told about the file.
  */
 /** @typedef {Merged & { path: string }} Change */
 
 const CONFLICT = /^<{7} .*\r?\n([^]*?)(?:^\|{7} [^]*?)?^={7}\r?\n([^]*?)^>{7} (.*)\r?\n?/gm;
-/** In a stash and in a rebase, the learner's side comes second. */
+/** Matches the label of a conflict from a stash or a rebase, in which the learner's side comes second. */
 const MINE_IS_SECOND = /^(Stashed changes|[\da-f]+ \()/;
 const NPM_FILES = ['package.json', 'package-lock.json'];
 
 /**
+ * Merges the learner's files with the newer course, and returns the changes to make. It changes
+ * nothing in the course.
+ *
  * @param {Files} base
  * @param {(path: string) => File | undefined} readMine
  * @param {Files} theirs
@@ -36,14 +39,20 @@ export function mergeCourse(base, readMine, theirs) {
   if (npmFiles.some(({ setAside }) => setAside)) {
     // `npm ci` refuses a lock file that doesn't match package.json.
     for (const change of npmFiles.filter(({ path, file }) => !isSame(file, theirs.get(path)))) {
-      const why = 'if you added packages, install them again.';
+      const why =
+        "it's replaced by the course's version, so install any packages that you added again.";
       Object.assign(change, replace(readMine(change.path), theirs.get(change.path), why));
     }
   }
   return changes.filter(({ path, file, notes }) => notes?.length || !isSame(file, readMine(path)));
 }
 
-/** @param {File} file */
+/**
+ * Returns whether a file contains git's conflict marks.
+ *
+ * @param {File} file
+ * @returns {boolean}
+ */
 export function hasConflictMarks({ content }) {
   return /^(<{7}|>{7}) /m.test(content.toString());
 }
@@ -65,29 +74,36 @@ function mergeFile(path, base, mine, theirs) {
   if (!mine) return { notes: ['you deleted it, and it stays deleted.'] };
   if (path.endsWith('.ipynb')) return mergeNotebookFile(base, mine, theirs);
   const file = base && theirs && mergeLines(base, mine, theirs);
-  return file ? { file } : replace(mine, theirs, 'you and the course both changed it.');
+  return file ? { file } : replace(mine, theirs, "your changes conflict with the course's.");
 }
 
 /** @param {File | undefined} base @param {File} mine @param {File} [theirs] @returns {Merged} */
 function mergeNotebookFile(base, mine, theirs) {
   const [baseNotebook, myNotebook, theirNotebook] = [base, mine, theirs].map(parseNotebook);
-  if (!myNotebook) return replace(mine, theirs, "yours isn't a whole notebook.");
+  if (!myNotebook)
+    return replace(mine, theirs, "your version is damaged, so it couldn't be merged.");
   if (theirs && !theirNotebook) {
-    return { file: mine, notes: ["the course's version isn't a whole notebook, so yours stays."] };
+    return { file: mine, notes: ["the course's version is damaged, so yours is unchanged."] };
   }
-  const isFirstRelease = isFormat1(baseNotebook ?? myNotebook) || isFormat1(myNotebook);
-  if (!theirNotebook || isFirstRelease) {
+  const isFromPrototype = isFormat1(baseNotebook ?? myNotebook) || isFormat1(myNotebook);
+  if (!theirNotebook || isFromPrototype) {
     if (haveSameSources(base, mine)) return { file: theirs };
-    const why = isFirstRelease
-      ? "yours needs the first release's library."
-      : 'the course dropped it.';
+    const why = isFromPrototype
+      ? "your version is in notebook format 1, which needs the prototype's library."
+      : 'the course no longer includes it.';
     return replace(mine, theirs, why);
   }
   const { notebook, notes } = mergeNotebook(baseNotebook, myNotebook, theirNotebook);
   return { file: fileOf(notebook), notes };
 }
 
-/** For marks whose versions git no longer has, as after `git stash drop`. @param {File} file */
+/**
+ * Rebuilds both sides of a notebook from its conflict marks, and merges them. This works even if git
+ * no longer has the two versions, as after `git stash drop`. Returns `undefined` if the learner's
+ * side is damaged.
+ *
+ * @param {File} file
+ */
 function withoutConflictMarks({ content }) {
   const [mine, theirs] = [true, false].map((wantsMine) => {
     const text = content
@@ -100,7 +116,14 @@ function withoutConflictMarks({ content }) {
   return mine && mergeNotebook(undefined, mine, theirs ?? mine);
 }
 
-/** @param {File} base @param {File} mine @param {File} theirs @returns {File | undefined} */
+/**
+ * Merges a file by line, and returns `undefined` if there's a conflict.
+ *
+ * @param {File} base
+ * @param {File} mine
+ * @param {File} theirs
+ * @returns {File | undefined}
+ */
 function mergeLines(base, mine, theirs) {
   return inScratchDirectory((cwd) => {
     writeFiles(cwd, new Map(Object.entries({ base, mine, theirs })));
@@ -111,17 +134,30 @@ function mergeLines(base, mine, theirs) {
   });
 }
 
-/** @param {File | undefined} mine @param {File | undefined} theirs @param {string} why @returns {Merged} */
+/**
+ * Takes the course's version of a file, and sets the learner's version aside.
+ *
+ * @param {File | undefined} mine
+ * @param {File | undefined} theirs
+ * @param {string} why
+ * @returns {Merged}
+ */
 function replace(mine, theirs, why) {
   return { file: theirs, setAside: mine, notes: [why] };
 }
 
-// Swedish writes local time as 2025-01-31 14:05:09.
+// The Swedish locale formats local time in a way that sorts well, as in 2025-01-31 14:05:09.
 const NOW = new Date().toLocaleString('sv').replace(' ', '-').replaceAll(':', '');
 
+/** The directory for this run's backups. It exists only once a file has been backed up. */
 export const BACKUP = unusedPath(`${STATE}/backups/${NOW}`);
 
-/** @param {Change[]} changes */
+/**
+ * Backs up the files that will change, and then writes the changes and prints their notes. No other
+ * function of the updater writes to the learner's files.
+ *
+ * @param {Change[]} changes
+ */
 export function applyChanges(changes) {
   for (const { path } of changes) backUp(path, readFile(path));
   for (const { path, file, notes = [], setAside } of changes) {
@@ -131,14 +167,24 @@ export function applyChanges(changes) {
   }
 }
 
-/** @param {string} path @param {File | undefined} file */
+/**
+ * Saves a version of a file in this run's backup directory, without replacing an earlier backup.
+ *
+ * @param {string} path
+ * @param {File | undefined} file
+ */
 export function backUp(path, file) {
   if (file) writeFile(unusedPath(join(BACKUP, path)), file);
 }
 
-/** @param {string} path @param {File} file */
+/**
+ * Saves the learner's version of a file next to it, and says how to open that copy.
+ *
+ * @param {string} path
+ * @param {File} file
+ */
 function keepBeside(path, file) {
-  // Other files lose their extension, or a copy in lib would be compiled.
+  // Only a notebook's copy ends in its extension, because a copy in lib that ended in .ts would be compiled.
   const extension = path.endsWith('.ipynb') ? '.ipynb' : '';
   const copy = unusedPath(`${path.replace(/\.ipynb$/, '')}.kept-${NOW}`, extension);
   writeFile(copy, file);

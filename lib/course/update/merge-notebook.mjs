@@ -1,10 +1,12 @@
-// A three-way merge of whole cells, by id. "Mine" is the learner's, "theirs" the newer course's.
+// A three-way merge of notebooks, which matches cells by id and never merges within a cell. "Base" is
+// the release that the learner started from, "mine" is the learner's version, and "theirs" is the
+// newer course's.
 import { isDeepStrictEqual, stripVTControlCharacters } from 'node:util';
 import { shortHash, sourceOf } from './notebook.mjs';
 
 /** @import { Cell as SavedCell, Fields, Notebook } from './notebook.mjs' */
 /** @typedef {SavedCell & { id: string }} Cell A cell that is certain to have an id. */
-/** @typedef {Map<string, Cell>} Cells by id, in their order */
+/** @typedef {Map<string, Cell>} Cells A notebook's cells by id, in their order. */
 
 /** @typedef {(typeof ORDER_IN_GAP)[number]} Origin */
 
@@ -28,7 +30,9 @@ const NOTICE_ID_PREFIX = 'update-';
 const ONLY_IMPORTS = /^(\s*import\b[^;]*;)+\s*$/;
 
 /**
- * @param {Notebook | undefined} base without it, every difference counts as a change on both sides
+ * Returns the merged notebook, and a note for the learner about each conflict.
+ *
+ * @param {Notebook | undefined} base If it's unknown, every difference counts as a conflict.
  * @param {Notebook} mine
  * @param {Notebook} theirs
  * @returns {{ notebook: Notebook, notes: string[] }}
@@ -51,7 +55,12 @@ export function mergeNotebook(base, mine, theirs) {
 }
 
 /**
- * @param {Cell} [base] @param {Cell} [mine] @param {Cell} [theirs]
+ * Returns the cells that take one cell's place in the merged notebook, and a note if there's a
+ * conflict.
+ *
+ * @param {Cell} [base]
+ * @param {Cell} [mine]
+ * @param {Cell} [theirs]
  * @returns {{ kept: Cell[], note?: string }}
  */
 function mergeCell(base, mine, theirs) {
@@ -83,18 +92,20 @@ function mergeCell(base, mine, theirs) {
 }
 
 /**
- * The course's side of a conflict. It's Markdown, so that a stub never takes the place of an answer.
- * A cell of imports stays code, since new cells need its names.
+ * Returns a cell that shows the course's side of a conflict. It's Markdown, because a stub that ran
+ * could replace the learner's answer. However, a cell of imports stays code, because the course's
+ * new cells need the names that it imports.
  *
- * @param {Cell} cell @returns {Cell}
+ * @param {Cell} cell
+ * @returns {Cell}
  */
 function courseVersion(cell) {
   const source = sourceOf(cell);
   const id = NOTICE_ID_PREFIX + shortHash(cell.id + source);
-  const says =
+  const heading =
     "An update changed the next cell, which you had edited. This is the course's new version:";
   if (cell.cell_type === 'code' && ONLY_IMPORTS.test(source)) {
-    return { ...cell, id, source: lines(`// ${says}\n${source}`) };
+    return { ...cell, id, source: lines(`// ${heading}\n${source}`) };
   }
   let fence = '```';
   while (source.includes(fence)) fence += '`';
@@ -104,7 +115,7 @@ function courseVersion(cell) {
     'You can also get a fresh notebook with `npm run reset`, which keeps a copy of yours.';
   const quoted =
     cell.cell_type === 'markdown' ? source : `${fence}ts\n${source}\n${fence}\n\n${advice}`;
-  return { cell_type: 'markdown', id, metadata: {}, source: lines(`**${says}**\n\n${quoted}`) };
+  return { cell_type: 'markdown', id, metadata: {}, source: lines(`**${heading}**\n\n${quoted}`) };
 }
 
 /**
@@ -168,9 +179,12 @@ function originOf(id, base, mine) {
 }
 
 /**
- * Some editors drop, repeat or replace ids. Such a cell gets the id of a missing one with its text.
+ * Returns the cells by id, after giving each a unique one. Some editors drop, repeat or replace ids,
+ * so a cell with an unknown id gets the id of a shipped cell that is missing and has the same text.
  *
- * @param {SavedCell[]} cells @param {Cell[]} shipped @returns {Cells}
+ * @param {SavedCell[]} cells
+ * @param {Cell[]} shipped
+ * @returns {Cells}
  */
 function byId(cells, shipped = []) {
   /** @type {Cells} */
@@ -178,8 +192,8 @@ function byId(cells, shipped = []) {
   const missing = shipped.filter(({ id }) => !cells.some((cell) => cell.id === id));
   for (const cell of cells) {
     const isKnown = shipped.some(({ id }) => id === cell.id);
-    const twin = missing.find((each) => !found.has(each.id) && hasSameText(each, cell));
-    let id = twin && !isKnown ? twin.id : cell.id;
+    const original = missing.find((each) => !found.has(each.id) && hasSameText(each, cell));
+    let id = original && !isKnown ? original.id : cell.id;
     while (typeof id !== 'string' || !id || found.has(id)) id = shortHash(id + sourceOf(cell));
     found.set(id, { ...cell, id });
   }

@@ -1,4 +1,5 @@
-// A course from `init` or from a zip has no history, so it keeps a copy of itself as it was shipped.
+// A course from `init` or from a zip has no git history, so it keeps a copy of itself as it was shipped.
+// That copy is the base of an update, and `reset` restores notebooks from it.
 import { existsSync, mkdirSync, mkdtempSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { readCourse, readFiles, STATE, writeFile, writeFiles } from './files.mjs';
@@ -8,14 +9,22 @@ import { NO_SOURCE, readSource } from './source.mjs';
 
 /** @import { Files } from './files.mjs' */
 
+/** The directory that holds the copy of the course as it was shipped. */
 export const ORIGINAL = `${STATE}/original`;
 
+/**
+ * Returns whether the course in the current directory has a git history to update from.
+ *
+ * @returns {boolean}
+ */
 export function isClone() {
   // A zip in which somebody has run `git init` has no commit yet.
   return !existsSync(ORIGINAL) && existsSync('.git') && tryGit(['rev-list', '-1', '--all']) !== '';
 }
 
-/** Makes the copy, at the first command in an unpacked zip. */
+/**
+ * Makes the copy, unless it exists or the course is a clone. In a zip, the first command does this.
+ */
 export function keepOriginal() {
   if (existsSync(ORIGINAL) || isClone()) return;
   mkdirSync(STATE, { recursive: true });
@@ -24,7 +33,13 @@ export function keepOriginal() {
   renameSync(partial, ORIGINAL);
 }
 
-/** @param {string | undefined} source @returns {import('./update.mjs').Releases} */
+/**
+ * Reads the newer course from a source, and returns the releases to merge in a course without
+ * history.
+ *
+ * @param {string | undefined} source
+ * @returns {import('./update.mjs').Releases}
+ */
 export function releasesOfCopy(source) {
   keepOriginal();
   if (!source) throw new Error(NO_SOURCE);
@@ -39,10 +54,13 @@ export function releasesOfCopy(source) {
 }
 
 /**
- * An edit that passed for the original would be overwritten by the next update. A notebook's
- * checksum shows edits. The data, which lessons ask the learner to change, has none.
+ * Returns the files that can be taken for the shipped ones. If an edited file were taken for the
+ * original, the next update would overwrite the edit. A notebook's checksum shows whether it was
+ * edited. Data files have no checksum, and lessons ask the learner to change them, so they are all
+ * left out.
  *
- * @param {Files} files @returns {Files}
+ * @param {Files} files
+ * @returns {Files}
  */
 export function withoutPossibleEdits(files) {
   const unedited = [...files].filter(([path, file]) => {

@@ -1,5 +1,5 @@
-// Finishes a `git pull` or `git stash pop` that stopped at a conflict. Git's index still has each
-// side whole, so they can be merged by cell.
+// Finishes a `git pull` or `git stash pop` that stopped at a conflict. Git's index still has a
+// complete version of each side, so notebooks can be merged by cell instead of by line.
 import { existsSync, readFileSync } from 'node:fs';
 import { isSame, readFile } from './files.mjs';
 import { git, gitList, identity, readCommit, readIndex, tryGit } from './git.mjs';
@@ -9,14 +9,19 @@ import { haveSameSources, parseNotebook } from './notebook.mjs';
 /** @import { File } from './files.mjs' */
 /** @typedef {'merge' | 'rebase' | 'stash'} Operation */
 
+/**
+ * Finishes a pull that stopped at a conflict, and repairs the notebooks that git merged by line
+ * during that pull. Throws if git is in the middle of another operation, which only the learner can
+ * finish.
+ */
 export function rescue() {
   // A rebase can stop at each commit, and an automatic stash can conflict after that.
-  for (let operation = unfinished(); operation; operation = unfinished()) {
+  for (let operation = unfinishedOperation(); operation; operation = unfinishedOperation()) {
     console.log(`Git had stopped in the middle of a ${operation}. Finishing it …`);
     const redone = redoMerge(commitsOf(operation), conflicts());
     finish(operation, [...redone, ...resolveConflicts(operation)]);
   }
-  // After `git add` or a commit, only the marks tell of the conflict.
+  // After `git add` or a commit, git has forgotten the conflict, and only its marks are left.
   const marks = tryGit(['grep', '-h', '^>>>>>>> ', '--', '*.ipynb']);
   if (marks?.includes('Stashed changes')) {
     redoMerge(commitsOf('stash'));
@@ -26,7 +31,11 @@ export function rescue() {
   }
 }
 
-/** The base, the learner's, and the course's. @param {Operation} operation */
+/**
+ * Returns the three commits of an operation: the base, the learner's commit and the course's commit.
+ *
+ * @param {Operation} operation
+ */
 function commitsOf(operation) {
   if (operation === 'merge') return withBase('HEAD', 'MERGE_HEAD');
   const mine = operation === 'stash' ? 'refs/stash' : 'REBASE_HEAD';
@@ -38,11 +47,15 @@ function withBase(mine, theirs) {
   return [tryGit(['merge-base', mine, theirs]), mine, theirs];
 }
 
-/** @returns {Operation | undefined} */
-function unfinished() {
-  const merging = gitFile('MERGE_HEAD');
-  const incoming = merging ?? gitFile('rebase-merge/onto') ?? gitFile('rebase-apply/onto');
-  const other = gitFile('CHERRY_PICK_HEAD') ?? gitFile('REVERT_HEAD');
+/**
+ * Returns the operation in which git has stopped, if there is one.
+ *
+ * @returns {Operation | undefined}
+ */
+function unfinishedOperation() {
+  const merging = readGitFile('MERGE_HEAD');
+  const incoming = merging ?? readGitFile('rebase-merge/onto') ?? readGitFile('rebase-apply/onto');
+  const other = readGitFile('CHERRY_PICK_HEAD') ?? readGitFile('REVERT_HEAD');
   if (incoming ? !wasFetched(incoming) : other) {
     throw new Error(
       'Git is in the middle of something other than a pull. Finish or abort that first: `git status` says how.',
@@ -52,7 +65,12 @@ function unfinished() {
   return conflicts().length > 0 ? 'stash' : undefined;
 }
 
-/** @param {Operation} operation @returns {string[]} the paths that had conflicts */
+/**
+ * Resolves the conflicts in the working tree, and returns the paths that had them.
+ *
+ * @param {Operation} operation
+ * @returns {string[]}
+ */
 function resolveConflicts(operation) {
   const paths = conflicts();
   const [base, mine, theirs] = (operation === 'merge' ? [1, 2, 3] : [1, 3, 2]).map(readIndex);
@@ -62,14 +80,21 @@ function resolveConflicts(operation) {
     const change = merged.find((each) => each.path === path) ?? { path, file: mine.get(path) };
     const known = [base.get(path), mine.get(path), theirs.get(path), change.file];
     if (!wasEditedSince(path, known)) return change;
-    const notes = ['you edited it after the conflict, so it stays. It may lack earlier answers.'];
+    const notes = [
+      "you edited it after the conflict, so it's unchanged. It may lack your earlier answers.",
+    ];
     return { path, file: readFile(path), setAside: mine.get(path), notes };
   });
   applyChanges(changes);
   return paths;
 }
 
-/** @param {string} path @param {(File | undefined)[]} known */
+/**
+ * Returns whether a file holds work from after the conflict, because it matches no known version.
+ *
+ * @param {string} path
+ * @param {(File | undefined)[]} known
+ */
 function wasEditedSince(path, known) {
   const file = readFile(path);
   if (!file || hasConflictMarks(file)) return false;
@@ -85,7 +110,7 @@ function finish(operation, resolved) {
     git(['update-index', '--add', '--remove', '--', ...resolved]);
     git([...identity(), 'commit', '--quiet', '--no-edit', '--cleanup=strip']);
   } else {
-    git(['add', '--update']); // a rebase doesn't continue past unstaged changes
+    git(['add', '--update']); // Git refuses to continue a rebase while there are unstaged changes.
     try {
       git([...identity(), 'rebase', '--continue']);
     } catch (error) {
@@ -98,24 +123,31 @@ function conflicts() {
   return gitList(['diff', '--name-only', '--diff-filter=U']);
 }
 
-/** @param {string} commit */
+/**
+ * Returns whether a commit came from a remote, which distinguishes a pull from the learner's own
+ * merge.
+ *
+ * @param {string} commit
+ */
 function wasFetched(commit) {
   const branches = tryGit(['for-each-ref', '--contains', commit, 'refs/remotes']);
-  return Boolean(branches || gitFile('FETCH_HEAD')?.includes(commit));
+  return Boolean(branches || readGitFile('FETCH_HEAD')?.includes(commit));
 }
 
 /** @param {string} name */
-function gitFile(name) {
+function readGitFile(name) {
   const path = git(['rev-parse', '--git-path', name]);
   return existsSync(path) ? readFileSync(path, 'utf8').trim() : undefined;
 }
 
 /**
- * Merges by cell the notebooks that git has merged by line, if nobody has written in them since.
+ * Merges by cell the notebooks that git has merged by line, and returns their paths. Even where git
+ * reports no conflict, its merge can splice a new stub into an answer. A notebook that the learner
+ * has edited since then is left alone.
  *
- * @param {(string | undefined)[]} commits the base, the learner's, and the course's
- * @param {string[]} except
- * @returns {string[]} their paths
+ * @param {(string | undefined)[]} commits The base, the learner's commit and the course's commit.
+ * @param {string[]} except The paths to leave alone.
+ * @returns {string[]}
  */
 function redoMerge(commits, except = []) {
   const found = commits.flatMap((name) => (name && tryGit(['rev-parse', '--verify', name])) || []);
@@ -124,19 +156,29 @@ function redoMerge(commits, except = []) {
   const changes = mergeCourse(base, (path) => mine.get(path), theirs)
     .filter(({ path }) => path.endsWith('.ipynb') && !except.includes(path))
     .filter(({ path }) => !isSame(base.get(path), mine.get(path)))
-    .filter(({ path }) => isMixOf(readFile(path), [mine.get(path), theirs.get(path)]));
+    .filter(({ path }) => hasOnlyLinesOf(readFile(path), [mine.get(path), theirs.get(path)]));
   applyChanges(changes);
   return changes.map(({ path }) => path);
 }
 
-/** @param {File | undefined} file @param {(File | undefined)[]} sides */
-function isMixOf(file, sides) {
+/**
+ * Returns whether a file differs from both sides but has only their lines, as git's merge of them
+ * would.
+ *
+ * @param {File | undefined} file
+ * @param {(File | undefined)[]} sides
+ */
+function hasOnlyLinesOf(file, sides) {
   if (!file || sides.some((side) => isSame(side, file))) return false;
   const known = new Set(sides.flatMap(linesOf));
   return linesOf(file).every((line) => known.has(line));
 }
 
-/** Without conflict marks, and the base that diff3 puts between them. @param {File | undefined} file */
+/**
+ * Returns a file's lines, without conflict marks or the base that the diff3 style puts between them.
+ *
+ * @param {File | undefined} file
+ */
 function linesOf(file) {
   const text = file?.content.toString() ?? '';
   return text.replace(/^(\|{7} [^]*?^)?[<=>]{7}.*\n/gm, '').split('\n');

@@ -1,4 +1,4 @@
-// Where a newer course comes from.
+// Finds, remembers and reads the source of a newer course: a git URL, a directory or an npm tarball.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -15,19 +15,29 @@ import { fetchCommit, git, readCommit } from './git.mjs';
 
 /** @import { Files } from './files.mjs' */
 
+/** The error message for a course that has neither an upstream nor a saved source. */
 export const NO_SOURCE =
   "This course doesn't know where it came from. Name the newer one: npm run update -- URL-OR-PATH";
 
 const SAVED = `${STATE}/source.json`;
 
-/** @param {string} source @param {string} course */
+/**
+ * Saves a source as the default for a course's later updates.
+ *
+ * @param {string} source
+ * @param {string} course
+ */
 export function rememberSource(source, course = '.') {
-  // npx may clear its cache, and the installed package with it.
+  // npx may delete the installed package with its cache, so the package's own origin is saved too.
   const saved = { source, origin: originOfPackage(source) };
   writeFile(join(course, SAVED), { content: Buffer.from(JSON.stringify(saved)) });
 }
 
-/** @returns {string | undefined} */
+/**
+ * Returns the source that was saved for this course, if there is one.
+ *
+ * @returns {string | undefined}
+ */
 export function savedSource() {
   if (!existsSync(SAVED)) return undefined;
   /** @type {{ source: string, origin?: string }} */
@@ -36,9 +46,11 @@ export function savedSource() {
 }
 
 /**
- * Turns npm's ways to name a source into an absolute path, or a URL for git.
+ * Returns the absolute path or the git URL for a source that is named in one of npm's ways.
  *
- * @param {string} name @param {string} directory to which a path is relative
+ * @param {string} name
+ * @param {string} directory The directory to which a path is relative.
+ * @returns {string}
  */
 export function resolveSource(name, directory) {
   const path = resolve(directory, name.replace(/^file:/, ''));
@@ -49,7 +61,12 @@ export function resolveSource(name, directory) {
     .replace(/^bitbucket:/, 'https://bitbucket.org/');
 }
 
-/** @param {string} source @returns {Files} */
+/**
+ * Returns the course's files from a tarball, a directory or a git repository.
+ *
+ * @param {string} source
+ * @returns {Files}
+ */
 export function readSource(source) {
   if (readFile(source)) return readTarball(source);
   if (!existsSync(source) && !/[:#]/.test(source)) {
@@ -68,23 +85,32 @@ function readTarball(file) {
   return inScratchDirectory((cwd) => {
     if (spawnSync('tar', ['-xzf', file, '--strip-components=1'], { cwd }).status !== 0) {
       throw new Error(
-        `${file} isn't a whole tarball. If it's a zip, unpack it and name the directory.`,
+        `${file} couldn't be unpacked as a tarball. If it's a zip, unpack it and name the directory.`,
       );
     }
     return readDirectory(cwd);
   });
 }
 
-/** @param {string} directory of a package or a course */
+/**
+ * Returns the course's files from a directory that holds either the npm package or a course.
+ *
+ * @param {string} directory
+ */
 function readDirectory(directory) {
   const has = (/** @type {string} */ path) => existsSync(join(directory, path));
   if (resolve(directory) === resolve('.')) {
-    throw new Error("That's this course itself. Name the newer one.");
+    throw new Error("A course can't be updated from its own directory. Name the newer course.");
   }
   return has(TEMPLATE) && !has('tsconfig.json') ? readTemplate(directory) : readCourse(directory);
 }
 
-/** The git URL or the file from which npm installed a package. @param {string} directory */
+/**
+ * Returns the git URL or the file from which npm installed the package in a directory, if that's
+ * known.
+ *
+ * @param {string} directory
+ */
 function originOfPackage(directory) {
   if (basename(dirname(directory)) !== 'node_modules') return undefined;
   const project = join(directory, '../..');

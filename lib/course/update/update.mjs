@@ -1,5 +1,5 @@
-// Each file is replaced atomically, merging a second time changes nothing, and the new release is
-// recorded last. So running an interrupted update again finishes it.
+// The steps of `npm run update`. An interrupted update can be finished by running it again, because each
+// file is replaced atomically, merging a second time changes nothing, and the new release is recorded last.
 import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { releasesOfClone } from './clone.mjs';
@@ -11,9 +11,9 @@ import { rememberSource, resolveSource, savedSource } from './source.mjs';
 
 /**
  * @typedef {object} Releases
- * @property {import('./files.mjs').Files} base the release that the learner started from
- * @property {import('./files.mjs').Files} theirs the newer one
- * @property {() => void} record makes the newer one the base of the next update
+ * @property {import('./files.mjs').Files} base The release that the learner started from.
+ * @property {import('./files.mjs').Files} theirs The newer release.
+ * @property {() => void} record Makes the newer release the base of the next update.
  */
 
 const HELP = `npm run update              brings in the newer course, and keeps your answers and changes
@@ -23,7 +23,12 @@ npm run update -- --rescue  only repairs what a failed \`git pull\` left behind
 
 Save your notebooks first. Each file that changes is copied to ${STATE}/backups.`;
 
-/** @param {string[]} args */
+/**
+ * Runs `npm run update` with these arguments. Throws an error whose message is meant for the
+ * learner.
+ *
+ * @param {string[]} args
+ */
 export function update(args) {
   const { values, positionals } = parseArgs({
     args,
@@ -37,7 +42,8 @@ export function update(args) {
     if (isClone()) rescue();
     if (!values.rescue) updateFrom(positionals[0]);
   } finally {
-    if (existsSync(BACKUP)) console.log(`The files as they were are in ${BACKUP}.`);
+    if (existsSync(BACKUP))
+      console.log(`The previous versions of the changed files are in ${BACKUP}.`);
   }
 }
 
@@ -46,7 +52,9 @@ function updateFrom(named) {
   const source = named ? resolveSource(named, process.env.INIT_CWD ?? '.') : savedSource();
   const { base, theirs, record } = isClone() ? releasesOfClone(source) : releasesOfCopy(source);
   if (!theirs.has('lib/course/update/main.mjs')) {
-    throw new Error(`${source ?? 'The remote'} has no Lease Lab course, or an older one.`);
+    throw new Error(
+      `${source ?? 'The remote'} has no Lease Lab course, or one that is too old to update from. Name another source.`,
+    );
   }
   const changes = mergeCourse(base, readFile, theirs);
   if (named && source) rememberSource(source);
@@ -54,7 +62,7 @@ function updateFrom(named) {
     applyChanges(changes);
     record();
   });
-  // A rescue may have made all the changes already, and then it has made copies.
+  // The rescue may have made all the changes already, in which case it has also made backups.
   console.log(
     changes.length === 0 && !existsSync(BACKUP)
       ? 'The course is up to date.'
@@ -62,7 +70,12 @@ function updateFrom(named) {
   );
 }
 
-/** The copy stays unless the work succeeds: see main.mjs. @param {() => void} work */
+/**
+ * Calls `work` while a complete copy of the updater exists. The copy is removed only if `work`
+ * succeeds, so that main.mjs can use it to finish an interrupted update.
+ *
+ * @param {() => void} work
+ */
 function withCopyOfUpdater(work) {
   const [copy, partial] = [`${STATE}/updating`, `${STATE}/updating.partial`];
   rmSync(partial, { recursive: true, force: true });
