@@ -6,12 +6,11 @@ npm run reset -- 04    lesson 04
 
 import argparse
 import subprocess
+from contextlib import suppress
 from pathlib import Path
 
-import nbformat
-
 from exercise import exercise_of
-from notebooks import committed, find, git, is_unedited, keep_copy, stamped, text_of
+from notebooks import committed, find_each, git, is_unedited, keep_copy, read_notebook, stamped, text_of
 
 
 def fresh(entry: dict) -> tuple[str | None, str]:
@@ -20,7 +19,8 @@ def fresh(entry: dict) -> tuple[str | None, str]:
     if (text := committed(Path(entry["file"]), "HEAD")) and is_unedited(text):
         return text, state
     if "solution" in entry and (solution := committed(Path(entry["solution"]), "HEAD")):
-        return text_of(stamped(exercise_of(nbformat.reads(solution, 4)))), state
+        with suppress(ValueError):  # If the solution is damaged too, the history may still have the exercise.
+            return text_of(stamped(exercise_of(read_notebook(solution)))), state
     for commit in (git("log", "--format=%H", "--", entry["file"]) or "").split():
         if (older := committed(Path(entry["file"]), commit)) and is_unedited(older):
             return older, state
@@ -28,9 +28,9 @@ def fresh(entry: dict) -> tuple[str | None, str]:
 
 
 parser = argparse.ArgumentParser("npm run reset --", None, __doc__, formatter_class=argparse.RawTextHelpFormatter)
-parser.add_argument("numbers", nargs="+", help="of lessons (04) and exercises (1)")
+parser.add_argument("numbers", nargs="+", help="of lessons (04) and exercises (1), or parts of names that match one each")
 
-entries = find(parser.parse_args().numbers)
+entries = find_each(parser.parse_args().numbers)
 # The copy that's kept should be a notebook that opens, and git shouldn't stay in mid-merge.
 if git("ls-files", "--unmerged") and subprocess.run(["node", "lib/course/update/main.mjs", "--rescue"]).returncode:
     raise SystemExit(1)

@@ -10,6 +10,11 @@ const [LESSON, EXERCISE, SOLUTION] = [
 ];
 const PYTHON = resolve('.venv/bin/python');
 const [MAKE, RESET] = [resolve('lib/course/make.py'), resolve('lib/course/reset.py')];
+const REPORT_PROGRESS = "Reflect.get(globalThis, Symbol.for('Jupyter.progress'))";
+const NULL_SOURCE = textOf({
+  ...notebookOf({}),
+  cells: [{ ...notebookOf({ answer: '' }).cells[0], source: null }],
+});
 
 function smallCourse(t: TestContext, timeLimitSeconds = 120) {
   const notebooks = [
@@ -23,7 +28,7 @@ function smallCourse(t: TestContext, timeLimitSeconds = 120) {
       'lib/manifest.json': JSON.stringify({ format: 3, notebooks }),
       'exercises/README.md': '',
       [LESSON]: textOf(
-        notebookOf({ slow: "console.error('race: 9 orderings so far, 5 s\\nkept ✓')" }),
+        notebookOf({ slow: `${REPORT_PROGRESS}('Working …'); console.error('kept ✓')` }),
       ),
       [SOLUTION]: textOf(notebookOf({ title: '// Title', answer })),
     });
@@ -62,13 +67,52 @@ test('a course that was made', async (t) => {
   });
 
   await t.test('has no lines of progress', () => {
-    assert.deepEqual(JSON.parse(made.read(LESSON)).cells[0].outputs[0].text, ['kept ✓\n']);
+    assert.deepEqual(JSON.parse(made.read(LESSON)).cells[0].outputs, [
+      { name: 'stderr', output_type: 'stream', text: ['kept ✓\n'] },
+    ]);
   });
 
   await t.test('is reset even if the changes were committed', () => {
     const clone = copy('clone');
     clone.sh('git init; git add .; git commit -m Course');
     assertResets(clone, 'git commit -am Answers');
+  });
+
+  await t.test('is reset only where a name identifies one notebook', () => {
+    const clone = copy('named');
+    clone.sh('git init; git add .; git commit -m Course');
+    for (const file of [LESSON, EXERCISE]) clone.edit(file, { answer: 'mine' });
+    const before = clone.sh('git status --short; git diff');
+    const ambiguous = clone.attempt(PYTHON, RESET, '01', 'e');
+    assert.equal(ambiguous.status, 1);
+    assert.match(ambiguous.stderr, /"e" matches several.*\n +01 +notebooks.*\n +1 +exercises/);
+    assert.match(clone.attempt(PYTHON, RESET, SOLUTION).stderr, /matches only solutions/);
+    assert.equal(clone.sh('git status --short; git diff'), before);
+
+    clone.run(PYTHON, RESET, '1-b');
+    assert.equal(clone.read(EXERCISE), made.read(EXERCISE));
+    assert.equal(clone.cells(LESSON).answer, 'mine');
+  });
+
+  await t.test('is reset even if damaged notebooks were committed', () => {
+    const clone = copy('damaged');
+    clone.sh('git init; git add .; git commit -m Course');
+    clone.write({ [EXERCISE]: NULL_SOURCE, [SOLUTION]: NULL_SOURCE });
+    clone.sh('git commit -am Damage');
+    clone.run(PYTHON, RESET, '1');
+    assert.equal(clone.read(EXERCISE), made.read(EXERCISE));
+    assert.equal(clone.read(clone.keptIn('exercises')[0]), NULL_SOURCE);
+  });
+
+  await t.test('is reset even if an editor saved it in UTF-16', () => {
+    const utf16 = { [LESSON]: Buffer.from(`\ufeff${made.read(LESSON)}`, 'utf16le') };
+    const [clone, zip] = [copy('utf16-clone').write(utf16), copy('utf16-zip').write(utf16)];
+    clone.sh('git init; git add .; git commit -m Course');
+    keepOriginal(zip);
+    for (const course of [clone, zip]) {
+      course.run(PYTHON, RESET, '01');
+      assert.equal(course.read(LESSON), made.read(LESSON));
+    }
   });
 
   await t.test('is reset without history and without solutions', () => {
@@ -89,13 +133,22 @@ test('a course that was made', async (t) => {
 
 test('--solved fills the answers in, and --to keeps a copy of answers that it replaces', (t) => {
   const course = smallCourse(t);
-  course.run(PYTHON, MAKE, '--solved', 'out');
+  course.run(PYTHON, MAKE, '--solved', 'out', 'e'); // Unlike reset, make accepts a name with several matches.
   course.run(PYTHON, MAKE, '--to', 'out');
   const files = ['out/1-b.ipynb', ...course.keptIn('out')];
   assert.deepEqual(
     files.map((file) => course.cells(file).answer),
     ['0', '42'],
   );
+});
+
+test('make reports a cell without text, and keeps a copy of an exercise that has one', (t) => {
+  const course = smallCourse(t).write({ [LESSON]: NULL_SOURCE, [EXERCISE]: NULL_SOURCE });
+  const { stdout } = course.attempt(PYTHON, MAKE, '01');
+  assert.match(stdout, /Cell 1 has no valid type or text[^]*\n0 passed, 1 failed, 0 skipped\n$/);
+  assert.equal(course.read(LESSON), NULL_SOURCE);
+  course.run(PYTHON, MAKE, '--to', 'exercises');
+  assert.equal(course.read(course.keptIn('exercises')[0]), NULL_SOURCE);
 });
 
 test('a cell that lacks ZooKeeper keeps its output, and counts as skipped', (t) => {

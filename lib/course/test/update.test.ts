@@ -1,13 +1,21 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { parseNotebook } from '../../grade/runner/read-notebook';
 import { Directory, notebookOf, textOf } from './scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
 const EXERCISE = 'exercises/1-a.ipynb';
 const ANSWERS = { first: 'my first', second: 'my second', added: 'my note' };
 
-/** A clone with answers, whose course has changed since. */
+const TEST_ALL = Boolean(process.env.LEASE_LAB_TEST_ALL);
+
+/** Returns all the cases in `npm run test:all`, and otherwise only the quick ones that are named. */
+function casesOf<Name extends string>(cases: Record<Name, string>, ...quick: NoInfer<Name>[]) {
+  return Object.entries<string>(cases).filter(([name]) => TEST_ALL || quick.includes(name as Name));
+}
+
+/** Returns a course, and a clone of it with answers that was made before the course's last commit. */
 function courses(t: TestContext) {
   const root = Directory.scratch(t);
   const course = root.at('course').copy('lib/course/update');
@@ -20,6 +28,7 @@ function courses(t: TestContext) {
     }),
     'lib/changed.ts': '1\n2\n3\n4\n',
     'lib/dropped.ts': 'dropped',
+    'lib/unchanged.ts': 'unchanged',
     [EXERCISE]: textOf(notebookOf({ text: 'text', first: 'stub 1', second: 'stub 2' })),
   });
   course.sh(
@@ -57,7 +66,13 @@ const states = {
   'a conflicting stash that was dropped': `${STASH}; git reset; git stash drop`,
   "a merge's marks that were committed": `${MERGE}; ${COMMIT}`,
 };
-for (const [state, commands] of Object.entries(states)) {
+const commonStates = casesOf(
+  states,
+  'saved answers',
+  'a pull in mid-merge',
+  'a stash that conflicts',
+);
+for (const [state, commands] of commonStates) {
   test(`update keeps all work after ${state}`, (t) => {
     const { mine } = courses(t);
     mine.sh(commands);
@@ -126,11 +141,45 @@ test('other files are merged by line, or kept beside the new one', (t) => {
   assert.deepEqual(texts, ['one\n2\n3\nfour\n', 'new', 'mine']);
 });
 
+test('a file that the learner deleted stays deleted, whether or not the course changed it', (t) => {
+  const { mine } = courses(t);
+  const deleted = [EXERCISE, 'lib/changed.ts', 'lib/unchanged.ts'];
+  mine.run('rm', ...deleted);
+  assert.match(mine.run('node', MAIN), /lib\/changed.ts: you deleted it/);
+  assert.deepEqual(
+    deleted.filter((file) => mine.has(file)),
+    [],
+  );
+  assert.ok(mine.has('lib/new.ts'));
+});
+
+test("the learner's metadata is kept, and the course's new metadata arrives", (t) => {
+  const { course, mine } = courses(t);
+  const kernelspec = { display_name: 'A new label', name: 'tslab' };
+  const theirs = JSON.parse(course.read(EXERCISE));
+  theirs.metadata = { kernelspec };
+  for (const cell of theirs.cells) cell.metadata = { editable: true };
+  course.write({ [EXERCISE]: textOf(theirs) }).sh(COMMIT);
+  const worked = JSON.parse(mine.read(EXERCISE));
+  worked.metadata.authors = [{ name: 'Me' }];
+  for (const cell of worked.cells) cell.metadata = { tags: ['mine'] };
+  mine.write({ [EXERCISE]: textOf(worked) }).run('node', MAIN);
+
+  const { metadata, cells } = parseNotebook(mine.read(EXERCISE));
+  assert.deepEqual(metadata, { authors: [{ name: 'Me' }], kernelspec });
+  // The course edited the first of these cells, the learner the second, and both edited the third.
+  for (const id of ['text', 'first', 'second']) {
+    const cell = cells.find((each) => each.id === id)!;
+    assert.deepEqual(cell.metadata, { editable: true, tags: ['mine'] }, id);
+  }
+  assert.deepEqual(mine.keptIn('exercises'), []);
+});
+
 const copies = {
   'a clone': 'true',
   'a copy without history': 'rm -rf .git; mkdir .lease-lab; cp -R ../shipped .lease-lab/original',
 };
-for (const [kind, commands] of Object.entries(copies)) {
+for (const [kind, commands] of casesOf(copies, 'a copy without history')) {
   test(`in ${kind}, a removed cell stays only if it was edited, and notes explain it`, (t) => {
     const { root, course } = courses(t);
     const lesson = 'notebooks/01-a.ipynb';
@@ -165,7 +214,7 @@ const withoutHistory = {
   'an unpacked zip': 'rm -rf .git',
   'a repository with a history of its own': `rm -rf .git; git init; git add .; ${COMMIT}`,
 };
-for (const [kind, commands] of Object.entries(withoutHistory)) {
+for (const [kind, commands] of casesOf(withoutHistory, 'an unpacked zip')) {
   test(`answers that were there from the start survive in ${kind}`, (t) => {
     const { mine } = courses(t);
     mine.write({ 'exercises/helper.ts': 'mine' }).sh(commands);
@@ -197,9 +246,11 @@ fs.renameSync = (...paths) => (left-- ? rename(...paths) : process.kill(process.
 
 test('killed at any write, even in its own code, an update is finished by the next', (t) => {
   const { root, course } = courses(t);
-  course.write({ 'lib/course/update/apply.mjs': 'throw new Error("half an updater")' }).sh(COMMIT);
+  course
+    .write({ 'lib/course/update/merge-files.mjs': 'throw new Error("half an updater")' })
+    .sh(COMMIT);
   root.write({ 'kill.cjs': KILL });
-  for (let write = 0; ; write++) {
+  for (let write = 0; ; write += TEST_ALL ? 1 : 5) {
     root.sh('rm -rf killed; cp -R mine killed');
     const killed = root.at('killed');
     killed.env.KILL_AT = String(write);
@@ -211,7 +262,7 @@ test('killed at any write, even in its own code, an update is finished by the ne
   }
 });
 
-for (const [state, commands] of Object.entries(states).filter(([name]) =>
+for (const [state, commands] of casesOf(states, 'a pull in mid-merge').filter(([name]) =>
   /mid-|marks|that conflicts/.test(name),
 )) {
   test(`a new stub isn't left spliced into an answer after ${state}`, (t) => {

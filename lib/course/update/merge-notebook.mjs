@@ -1,14 +1,38 @@
-// A three-way merge of whole cells, by id. "Mine" is the learner's, "theirs" the newer course's.
+// A three-way merge of notebooks, which matches cells by id and never merges within a cell. "Base" is
+// the release that the learner started from, "mine" is the learner's version, and "theirs" is the
+// newer course's.
 import { isDeepStrictEqual, stripVTControlCharacters } from 'node:util';
 import { shortHash, sourceOf } from './notebook.mjs';
 
-/** @import { Cell, Fields, Notebook } from './notebook.mjs' */
-/** @typedef {Map<string, Cell>} Cells by id, in their order */
+/** @import { Cell as SavedCell, Fields, Notebook } from './notebook.mjs' */
+/** @typedef {SavedCell & { id: string }} Cell A cell that is certain to have an id. */
+/** @typedef {Map<string, Cell>} Cells A notebook's cells by id, in their order. */
+
+/** @typedef {(typeof ORDER_IN_GAP)[number]} Origin */
+
+/**
+ * Both sides can have cells of their own in the gap between two cells that they share. This is the
+ * order in which those cells are merged.
+ */
+const ORDER_IN_GAP = /** @type {const} */ ([
+  // Cutting and pasting an answer gives it a new id, so its stub looks deleted. If the stub is restored,
+  // it has to run before the answer, or it would replace the answer.
+  'deleted by the learner',
+  "only in the learner's notebook",
+  'added by the course',
+  // A notice describes the cell that follows it, so nothing may be inserted after it.
+  'notice from an update',
+]);
+
+/** The ids of the cells that an update adds to explain a conflict begin with this. */
+const NOTICE_ID_PREFIX = 'update-';
 
 const ONLY_IMPORTS = /^(\s*import\b[^;]*;)+\s*$/;
 
 /**
- * @param {Notebook | undefined} base without it, every difference counts as a change on both sides
+ * Returns the merged notebook, and a note for the learner about each conflict.
+ *
+ * @param {Notebook | undefined} base If it's unknown, every difference counts as a conflict.
  * @param {Notebook} mine
  * @param {Notebook} theirs
  * @returns {{ notebook: Notebook, notes: string[] }}
@@ -31,7 +55,12 @@ export function mergeNotebook(base, mine, theirs) {
 }
 
 /**
- * @param {Cell} [base] @param {Cell} [mine] @param {Cell} [theirs]
+ * Returns the cells that take one cell's place in the merged notebook, and a note if there's a
+ * conflict.
+ *
+ * @param {Cell} [base]
+ * @param {Cell} [mine]
+ * @param {Cell} [theirs]
  * @returns {{ kept: Cell[], note?: string }}
  */
 function mergeCell(base, mine, theirs) {
@@ -63,18 +92,20 @@ function mergeCell(base, mine, theirs) {
 }
 
 /**
- * The course's side of a conflict. It's Markdown, so that a stub never takes the place of an answer.
- * A cell of imports stays code, since new cells need its names.
+ * Returns a cell that shows the course's side of a conflict. It's Markdown, because a stub that ran
+ * could replace the learner's answer. However, a cell of imports stays code, because the course's
+ * new cells need the names that it imports.
  *
- * @param {Cell} cell @returns {Cell}
+ * @param {Cell} cell
+ * @returns {Cell}
  */
 function courseVersion(cell) {
   const source = sourceOf(cell);
-  const id = `update-${shortHash(cell.id + source)}`;
-  const says =
+  const id = NOTICE_ID_PREFIX + shortHash(cell.id + source);
+  const heading =
     "An update changed the next cell, which you had edited. This is the course's new version:";
   if (cell.cell_type === 'code' && ONLY_IMPORTS.test(source)) {
-    return { ...cell, id, source: lines(`// ${says}\n${source}`) };
+    return { ...cell, id, source: lines(`// ${heading}\n${source}`) };
   }
   let fence = '```';
   while (source.includes(fence)) fence += '`';
@@ -84,7 +115,7 @@ function courseVersion(cell) {
     'You can also get a fresh notebook with `npm run reset`, which keeps a copy of yours.';
   const quoted =
     cell.cell_type === 'markdown' ? source : `${fence}ts\n${source}\n${fence}\n\n${advice}`;
-  return { cell_type: 'markdown', id, metadata: {}, source: lines(`**${says}**\n\n${quoted}`) };
+  return { cell_type: 'markdown', id, metadata: {}, source: lines(`**${heading}**\n\n${quoted}`) };
 }
 
 /**
@@ -96,7 +127,7 @@ function removalNotice(cell) {
   const text =
     '**An update removed the next cell from the course.** It was kept because you had edited it. ' +
     'It may depend on other cells that have changed, so delete it if you no longer need it.';
-  const id = `update-${shortHash(`removed ${cell.id}`)}`;
+  const id = NOTICE_ID_PREFIX + shortHash(`removed ${cell.id}`);
   return { cell_type: 'markdown', id, metadata: {}, source: lines(text) };
 }
 
@@ -106,40 +137,54 @@ function lines(text) {
 }
 
 /**
- * The learner's order, unless the course has moved cells. What the other side alone has stays
- * behind the cell that it followed.
+ * Returns the ids of both sides' cells in their merged order. That is the learner's order, unless the
+ * course has moved cells. A cell that only the other side has is inserted after the cell that it
+ * follows on that side.
  *
  * @param {Cells} base @param {Cells} mine @param {Cells} theirs
+ * @returns {string[]}
  */
 function mergeOrder(base, mine, theirs) {
-  const isInSameOrder = isDeepStrictEqual(
+  const courseKeptOrder = isDeepStrictEqual(
     [...theirs.keys()].filter((id) => base.has(id)),
     [...base.keys()].filter((id) => theirs.has(id)),
   );
-  const [leading, other] = isInSameOrder ? [mine, theirs] : [theirs, mine];
-  // Among cells that follow the same one. A restored stub must come before the learner's cell, which
-  // may be the answer under a new id, after cut and paste.
-  const rank = (/** @type {string} */ id) => {
-    if (id.startsWith('update-')) return 3; // belongs to the cell after it
-    if (mine.has(id)) return 1;
-    return base.has(id) ? 0 : 2;
-  };
+  const [leading, other] = courseKeptOrder ? [mine, theirs] : [theirs, mine];
+  const placeInGap = (/** @type {string} */ id) => ORDER_IN_GAP.indexOf(originOf(id, base, mine));
   const order = [...leading.keys()];
-  let next = 0;
+  let position = 0;
   for (const id of other.keys()) {
     if (!leading.has(id)) {
-      while (next < order.length && !other.has(order[next]) && rank(order[next]) < rank(id)) next++;
-      order.splice(next, 0, id);
+      // The gap ends at the next cell that both sides have.
+      const endsSearch = (/** @type {string} */ next) =>
+        other.has(next) || placeInGap(next) >= placeInGap(id);
+      while (position < order.length && !endsSearch(order[position])) position++;
+      order.splice(position, 0, id);
     }
-    next = order.indexOf(id) + 1;
+    position = order.indexOf(id) + 1;
   }
   return order;
 }
 
 /**
- * Some editors drop, repeat or replace ids. Such a cell gets the id of a missing one with its text.
+ * Returns why only one side has this cell.
  *
- * @param {Cell[]} cells @param {Cell[]} shipped @returns {Cells}
+ * @param {string} id @param {Cells} base @param {Cells} mine
+ * @returns {Origin}
+ */
+function originOf(id, base, mine) {
+  if (id.startsWith(NOTICE_ID_PREFIX)) return 'notice from an update';
+  if (mine.has(id)) return "only in the learner's notebook";
+  return base.has(id) ? 'deleted by the learner' : 'added by the course';
+}
+
+/**
+ * Returns the cells by id, after giving each a unique one. Some editors drop, repeat or replace ids,
+ * so a cell with an unknown id gets the id of a shipped cell that is missing and has the same text.
+ *
+ * @param {SavedCell[]} cells
+ * @param {Cell[]} shipped
+ * @returns {Cells}
  */
 function byId(cells, shipped = []) {
   /** @type {Cells} */
@@ -147,27 +192,32 @@ function byId(cells, shipped = []) {
   const missing = shipped.filter(({ id }) => !cells.some((cell) => cell.id === id));
   for (const cell of cells) {
     const isKnown = shipped.some(({ id }) => id === cell.id);
-    const twin = missing.find((each) => !found.has(each.id) && hasSameText(each, cell));
-    let id = twin && !isKnown ? twin.id : cell.id;
+    const original = missing.find((each) => !found.has(each.id) && hasSameText(each, cell));
+    let id = original && !isKnown ? original.id : cell.id;
     while (typeof id !== 'string' || !id || found.has(id)) id = shortHash(id + sourceOf(cell));
     found.set(id, { ...cell, id });
   }
   return found;
 }
 
-/** Metadata is the learner's, except where the course changed it. @returns {Fields} */
-function mergeFields(
-  /** @type {Fields} */ base = {},
-  /** @type {Fields} */ mine = {},
-  /** @type {Fields} */ theirs = {},
-) {
+/**
+ * Merges metadata. Each field keeps the learner's value, unless the course has changed that field.
+ *
+ * @template {Fields} T
+ * @param {T} [base] @param {T} [mine] @param {T} [theirs]
+ * @returns {T}
+ */
+function mergeFields(base, mine, theirs) {
   const merged = Object.keys({ ...mine, ...theirs })
     .sort()
-    .map((key) => [key, isDeepStrictEqual(base[key], theirs[key]) ? mine?.[key] : theirs[key]]);
+    .map((key) => [
+      key,
+      isDeepStrictEqual(base?.[key], theirs?.[key]) ? mine?.[key] : theirs?.[key],
+    ]);
   return Object.fromEntries(merged.filter(([, value]) => value !== undefined));
 }
 
-/** @param {Cell | undefined} one @param {Cell} other */
+/** @param {SavedCell | undefined} one @param {SavedCell} other */
 function hasSameText(one, other) {
   return one?.cell_type === other.cell_type && sourceOf(one) === sourceOf(other);
 }
