@@ -35,9 +35,20 @@ function assertFullMarks(output: string) {
   for (const score of scores(output)) assert.match(score, /^([1-9]\d*)\/\1$/);
 }
 
-test('a clone of ff20d2e is updated by its own `npm run update`, and keeps full marks', (t) => {
+test('a clone of ff20d2e is updated by its own `npm run update`, and keeps its marks and its kernel', (t) => {
   const mine = cloneReleaseWithAnswers(t, 'ff20d2e');
   const course = mine.at('../course');
+  mine.env.JUPYTER_DATA_DIR = mine.at('../own-jupyter').path;
+  mine.npm('register-kernel');
+  // JUPYTER_PATH comes before the kernels in .venv, so this runs the one that the release registered.
+  const runOnRegisteredKernel = (file: string) =>
+    mine.run(
+      'env',
+      `JUPYTER_PATH=${mine.env.JUPYTER_DATA_DIR}`,
+      '.venv/bin/jupyter',
+      'execute',
+      file,
+    );
   assert.match(mine.npm('update'), /The course is updated/);
 
   assert.equal(mine.sh('git rev-parse HEAD'), course.sh('git rev-parse HEAD'));
@@ -47,9 +58,11 @@ test('a clone of ff20d2e is updated by its own `npm run update`, and keeps full 
     const [updated, shipped] = [mine, course].map((each) => parseNotebook(each.read(file)));
     assert.deepEqual(updated.metadata, shipped.metadata, file);
   }
-  assertFullMarks(
-    mine.run('node', resolve('lib/dist/course/commands/grade.js'), '--json', 'exercises'),
-  );
+  assert.match(mine.attempt('npm', 'run', 'doctor').stdout, /older than its sources/);
+  assertFullMarks(mine.npm('grade', '--json'));
+  for (const file of ['notebooks/00-start-here.ipynb', exercises[0].file])
+    runOnRegisteredKernel(file);
+  assert.match(mine.npm('doctor'), /The course can run/);
   // This second run uses the updater that the first one brought in.
   assert.equal(mine.npm('update'), 'The course is up to date.\n');
 });
