@@ -50,7 +50,7 @@ export class LeaseLockService {
    * lease has already expired or been released.
    */
   renew(lease: Lease): { kind: 'renewed'; lease: Lease } | { kind: 'lost' } {
-    if (!this.lease || !this.isValid(lease)) return { kind: 'lost' };
+    if (!this.lease || !this.isLive(lease)) return { kind: 'lost' };
     this.lease.expiresAtMs = this.clock.nowMs() + this.ttlMs;
     return { kind: 'renewed', lease: { ...this.lease } };
   }
@@ -60,7 +60,7 @@ export class LeaseLockService {
    * a late release can't remove the next holder's lease.
    */
   release(lease: Lease): { kind: 'released' | 'lost' } {
-    if (!this.isValid(lease)) return { kind: 'lost' };
+    if (!this.isLive(lease)) return { kind: 'lost' };
     this.lease = undefined;
     return { kind: 'released' };
   }
@@ -74,7 +74,7 @@ export class LeaseLockService {
     return lease && this.clock.nowMs() < lease.expiresAtMs ? { ...lease } : undefined;
   }
 
-  private isValid(lease: Lease): boolean {
+  private isLive(lease: Lease): boolean {
     return this.current()?.token === lease.token;
   }
 }
