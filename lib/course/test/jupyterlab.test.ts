@@ -12,7 +12,7 @@ before(() => needsBrowser.skip || lab.start());
 after(() => lab.stop());
 
 /** Which lessons run in which theme; with `npm run test:all`, each runs in both. */
-const themes = { 'JupyterLab Light': ['03', '09'], 'JupyterLab Dark': ['06'] };
+const themes = { 'JupyterLab Light': ['09'], 'JupyterLab Dark': ['06'] };
 const all = process.env.LEASE_LAB_TEST_ALL === 'yes';
 const lessons = manifest.filter(({ kind }) => kind === 'lesson').map(({ file }) => basename(file));
 

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
+import { uniqBy, without } from 'lodash';
 import { Directory, notebookOf, textOf } from './scratch';
 
 const script = (name: string) =>
@@ -115,8 +116,10 @@ test('SIGTERM to npm reaches the command, and not only the shell between them', 
     process.on('SIGTERM', () => process.exit(42));
     process.stdin.resume();
     console.log('ready');`;
-  for (const name of Object.keys(scripts).filter((each) => each !== 'prepare')) {
-    course.write({ [/\S+\.mjs/.exec(scripts[name])![0]]: waiting });
+  // Most scripts differ only in run.mjs's argument, so one script for each file is enough.
+  const fileOf = (name: string) => /\S+\.mjs/.exec(scripts[name])![0];
+  for (const name of uniqBy(without(Object.keys(scripts), 'prepare'), fileOf)) {
+    course.write({ [fileOf(name)]: waiting });
     const npm = spawn('npm', ['run', '--silent', name], { cwd: course.path, env: course.env });
     await once(npm.stdout, 'data');
     npm.kill();

@@ -5,11 +5,11 @@ import { test } from 'node:test';
 import { compileRelease, CURRENT_RELEASE, PREVIOUS_RELEASE } from '../release';
 import { compareTypes } from './compare-types';
 
-/** The public modules are browser.ts, page.ts, and the index.ts of lib and of each directory. */
+/** The public modules are browser.ts, page.ts, and the index.ts of lib and of each directory but tests. */
 function changesSince(commit: string): string[] {
   const dist = join(compileRelease(commit), 'lib/dist');
-  const modules = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((file) =>
-    /^((\w+\/)*index|browser|page)\.d\.ts$/.test(file),
+  const modules = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(
+    (file) => /^((\w+\/)*index|browser|page)\.d\.ts$/.test(file) && !file.includes('test/'),
   );
   assert.ok(modules.includes('index.d.ts'));
   for (const file of modules) assert.ok(existsSync(`lib/dist/${file}`), `lib/${file} is gone.`);
