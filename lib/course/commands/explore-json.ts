@@ -3,7 +3,7 @@ import { type AccountRun, ADDS, LEASE_MS, START_BALANCE, START_MS } from '../../
 import type { AccountSetting, AccountSummary } from '../../sim/account-summary';
 import type { TraceRow } from '../../sim/trace';
 
-/** Counts are decimal strings, since they outgrow a JSON number. */
+/** Returns the line for one storage's counts. They are decimal strings, because they can exceed 2^53. */
 export function summaryJson(
   { storage }: AccountSetting,
   summary: AccountSummary,
@@ -25,6 +25,7 @@ export function summaryJson(
   );
 }
 
+/** Returns the line for `--replay`, with the run's result and a row for each step. */
 export function replayJson(run: AccountRun): string {
   const { rows, finalBalance, lostUpdate, refusals, options } = run.trace();
   const clients = Object.keys(run.clients)
