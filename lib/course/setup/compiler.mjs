@@ -57,10 +57,14 @@ export async function compile(build, run) {
   // The sources are listed first, so that a file that is saved during the compilation counts as changed.
   const stamps = [...new Set([LIBRARY, build])].map((each) => [each.stamp, describeSources(each)]);
   if (!isCompiled(build) || !isCompiled(LIBRARY)) {
-    for (const { stamp } of [LIBRARY, EVERYTHING]) rmSync(stamp, { force: true });
+    // The stamps are emptied and backdated, so that a kernel's launcher retries a failed compilation.
+    mkdirSync('lib/dist', { recursive: true });
+    for (const { stamp } of [LIBRARY, EVERYTHING]) {
+      writeFileSync(stamp, '');
+      utimesSync(stamp, 0, 0);
+    }
     removeStaleOutput();
     await run(process.execPath, [TSC, '-p', build.config]);
-    mkdirSync('lib/dist', { recursive: true });
     for (const [stamp, sources] of stamps) writeFileSync(stamp, sources);
   }
   // A kernel's launcher calls the set-up if any file in lib is newer than this stamp.

@@ -69,10 +69,15 @@ function installation() {
   // The set-up trusts its stamps, so whatever has broken since then has to be removed first.
   const fix = (/** @type {boolean} */ isStamped, /** @type {string} */ directories) =>
     isStamped ? `rm -rf ${directories} && npm start` : 'npm start';
+  const isOutdated = existsSync('lib/dist') && !isCompiled(LIBRARY);
+  const outdated = {
+    ...finding('compiled lib', false, 'npm start, which compiles it', 'older than its sources'),
+    stops: !library,
+  };
   return [
     finding('npm packages', hasPackages && 'as the lock file says', 'npm start'),
-    library && !isCompiled(LIBRARY)
-      ? finding('compiled lib', false, 'npm start', 'older than its sources')
+    isOutdated
+      ? outdated
       : finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules')),
     finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv')),
     finding('kernel', hasKernels && KERNEL_NAMES.join(', '), 'npm start'),

@@ -123,4 +123,11 @@ test('after a pull, doctor reports the old library, and the next kernel compiles
   assert.equal(doctorSays(), 'older than its sources');
   assert.equal(course.at('k').run(shell, ...args), 'new\n');
   assert.match(doctorSays(), /loads$/);
+
+  // A failed compilation must not stop later kernels from compiling.
+  course.write({ 'lib/kernel/main.ts': 'const = ;' });
+  assert.match(course.at('k').attempt(shell, ...args).stderr, /error TS/);
+  assert.equal(doctorSays(), 'older than its sources');
+  course.write({ 'lib/kernel/main.ts': "console.log('fixed');" });
+  assert.equal(course.at('k').run(shell, ...args), 'fixed\n');
 });
