@@ -47,10 +47,6 @@ export async function findSubmissions(places: Place[], scratch: string): Promise
     const inOurSolutions = [path, dirname(path)].includes(join(LIBRARY_ROOT, 'solutions'));
     await search.visit(entryAt(path), {
       label,
-      /**
-       * Whether the entry is part of a copy of the course, where most files aren't meant to be
-       * graded.
-       */
       inCourse: false,
       inOurSolutions,
       depth: 0,
@@ -84,6 +80,8 @@ const NOTEBOOK = /\.ipynb(\.txt|\.json)?$/i;
 const MAYBE_NOTEBOOK = /\.ipynb|\.(txt|json)$|^[^.]+$/i;
 const COURSE_MATERIAL = /^(lib|data|\..*)$/;
 const CODE = /\.([cm]?[jt]s|sql)$/i;
+/** The course has no such files, so one of them may be a student's whole submission. */
+const EXPORT = /\.(pdf|html?|docx?|odt|tex)$/i;
 const LESSONS = manifest.filter(({ kind }) => kind === 'lesson').map(({ file }) => basename(file));
 
 const SOLUTIONS = "the course's solutions";
@@ -165,7 +163,7 @@ class Search {
       const reason = isCode
         ? 'source code, which is used only if a notebook imports it'
         : 'not a notebook';
-      if (!context.inCourse) this.leaveOut(context, reason);
+      if (!context.inCourse || EXPORT.test(file.name)) this.leaveOut(context, reason);
       return;
     }
     const submission = await stage(file, context.label, this.scratch);
@@ -193,6 +191,9 @@ class Search {
 async function reasonToLeaveOut(entry: Entry): Promise<string | undefined> {
   const rule = LEFT_OUT_BY_NAME.find(([pattern]) => pattern.test(entry.name));
   if (rule) return rule[1];
+  if (entry.kind === 'directory' && /^\.[^.]/.test(entry.name)) {
+    return 'a hidden directory, which is searched only if you name it';
+  }
   if (!entry.name.includes('.kept-')) return undefined;
   return entry.kind === 'file' && (await isFromPrototype(entry))
     ? 'a backup of a notebook from the prototype, which you can grade with: npm run legacy -- grade FILE'

@@ -198,7 +198,7 @@ test('a solution that was handed in by mistake gets no points', async (t) => {
   );
 });
 
-test("in Canvas's and Moodle's zips, each notebook gets its own student's helper", async (t) => {
+test("in a learning platform's zip, each notebook gets its own student's helper", async (t) => {
   const importing = exercise1("import { x } from './helper';");
   const { staged } = await search(t, {
     'canvas.zip': zipOf({
@@ -214,11 +214,48 @@ test("in Canvas's and Moodle's zips, each notebook gets its own student's helper
       'Eve_15_assignsubmission_file_a.ipynb': importing,
       'Eve_15_assignsubmission_file_helper.ts': 'eve',
     }),
+    'other.zip': zipOf({
+      '12346-67890 - Fay Lee-Ng - Oct 1, 2026 1000 AM - a.ipynb': importing,
+      '12346-67890 - Fay Lee-Ng - Oct 1, 2026 1002 AM - helper.ts': 'fay',
+      '12347-67890 - Gus - Oct 1, 2026 1000 AM - a.ipynb': importing,
+      '12347-67890 - Gus - Oct 1, 2026 1000 AM - helper.ts': 'gus',
+      'Exercise 1_hal_attempt_2026-10-01-11-00-00_helper.ts': 'an earlier attempt',
+      'Exercise 1_hal_attempt_2026-10-01-12-00-00_a.ipynb': importing,
+      'Exercise 1_hal_attempt_2026-10-01-12-00-00_helper.ts': 'hal',
+      'ida_16_506_a.ipynb': importing,
+      'ida_16_507_helper-0b0e7c2a-5d1f-4c39-9a55-3f2d6e8b1c47.ts': 'ida',
+    }),
   });
   const helpers = staged.map((directory) =>
     readFileSync(path.join(directory, 'helper.ts'), 'utf8'),
   );
-  assert.deepEqual(helpers, ['ann', 'bo', 'cy', 'di', 'eve']);
+  assert.deepEqual(helpers, ['ann', 'bo', 'cy', 'di', 'eve', 'fay', 'gus', 'hal', 'ida']);
+});
+
+test("an export is listed even if the class's folder has the name of a course's directory", async (t) => {
+  const { rows, leftOut } = await search(t, {
+    'exercises/README.md': '',
+    'exercises/ann.ipynb': answers,
+    'exercises/bo.PDF': '%PDF',
+    'notebooks/cy.html': '<html>',
+  });
+  assert.deepEqual(rows, ['exercises/ann.ipynb']);
+  assert.deepEqual(leftOut, [
+    'exercises/bo.PDF: not a notebook',
+    'notebooks/cy.html: not a notebook',
+  ]);
+});
+
+test("a hidden directory in a student's home is listed once, and isn't searched", async (t) => {
+  const { rows, leftOut } = await search(t, {
+    'ann/.cache/pip/schema.json': '{ "cell_type": {} }',
+    'ann/.cache/pip/other': '',
+    'ann/a.ipynb': answers,
+  });
+  assert.deepEqual(rows, ['ann/a.ipynb']);
+  assert.deepEqual(leftOut, [
+    'ann/.cache: a hidden directory, which is searched only if you name it',
+  ]);
 });
 
 test('code that a shell glob names gets no row, as in its folder', async (t) => {

@@ -52,7 +52,9 @@ function csvLine(fields: (string | number)[]): string {
     escape_formulas: true,
     // In many locales, a spreadsheet also starts a new cell at a semicolon, so a formula could
     // begin after one.
-    cast: { string: (text) => printableLine(text).replace(/(^ +|;[ "]*)(?=[=+@-])/g, "$1'") },
+    cast: {
+      string: (text) => printableLine(text).replace(/(^ +|;[ "]*)(?=[=+@＝＋＠－-])/g, "$1'"),
+    },
     quoted_match: ';',
   });
 }

@@ -91,3 +91,10 @@ test("waiting for a core isn't charged, not even when it's the notebook's server
   assert.equal(chargedMs(before, sample('S', 'R', 10)), 10);
   assert.equal(chargedMs(before, sample('S', 'T', 0)), SAMPLE_EVERY_MS);
 });
+
+test('a full-width sign after a semicolon or a space is escaped like an ordinary one', () => {
+  for (const sign of '=+-@＝＋－＠') {
+    const row = csvRow({ notebook: `a;${sign}1`, error: ` ${sign}1` }, []);
+    assert.equal(row, `"a;'${sign}1",,, '${sign}1\r\n`);
+  }
+});

@@ -62,10 +62,17 @@ const LINKS = new Map([
 const RELATIVE_PATH = /(?<=['"`])(?:\.\.?\/[^'"`\n]{1,200}|[\w/-]{1,200}\.[a-z]{2,4})(?=['"`])/g;
 
 /**
- * The prefixes that Moodle and Canvas add to a file's name. The capture group identifies the
- * student.
+ * The prefixes that Blackboard, Brightspace, Moodle and Canvas add to a file's name, in that order.
+ * The capture group identifies the student.
  */
-const UPLOAD_PREFIXES = [/^(.+_assignsubmission_file)_/, /^(.*?(?:anon_[^_]+|_\d+))_\d+_/];
+const UPLOAD_PREFIXES = [
+  /^(.+_attempt)_\d{4}(?:-\d\d){5}_/,
+  /^(\d+-\d+) - .+? - .*?\d{4}.*? - /,
+  /^(.+_assignsubmission_file)_/,
+  /^(.*?(?:anon_[^_]+|_\d+))_\d+_/,
+];
+/** Canvas adds a number to the name of a file that is uploaded again, and eventually a UUID. */
+const REPEAT_SUFFIX = /-(\d+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})(?=\.\w+$)/;
 
 /**
  * Returns the text of each file that the sources mention, directly or through another file, by its
@@ -132,8 +139,11 @@ function uploadedWith(file: FileEntry, name: string): Entry | undefined {
     .parent()
     .list()
     .filter((entry) => studentOf(entry) === studentOf(file));
+  // A student may have made several attempts, so a file with exactly the same prefix is preferred.
+  const inSameAttempt = prefix.exec(file.name)![0] + name;
   return (
+    uploads.find((entry) => entry.name === inSameAttempt) ??
     uploads.find((entry) => nameOf(entry) === name) ??
-    uploads.find((entry) => nameOf(entry).replace(/-\d+(?=\.\w+$)/, '') === name)
+    uploads.find((entry) => nameOf(entry).replace(REPEAT_SUFFIX, '') === name)
   );
 }
