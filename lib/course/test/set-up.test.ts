@@ -149,3 +149,16 @@ test("bench doesn't take an option's value for the name of a benchmark", () => {
   assert.match(bench('--only', 'time', 'grade', '--help').stdout, /--notebooks/);
   assert.match(bench('--rounds=1', 'grad').stderr, /no benchmark "grad"/);
 });
+
+test('in a codespace, JupyterLab accepts the domain that GitHub names', () => {
+  const course = new Directory('.');
+  course.env.CODESPACE_NAME = 'mine';
+  course.env.GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN = 'ports.example';
+  const config = course.run(
+    '.venv/bin/python',
+    '-c',
+    `from traitlets.config.loader import PyFileConfigLoader as Loader
+print(Loader('lib/course/jupyterlab/config.py').load_config().ServerApp.allow_origin)`,
+  );
+  assert.equal(config, 'https://mine-8888.ports.example\n');
+});
