@@ -111,7 +111,7 @@ export class ProtectedAccount implements AccountStorage {
 
   /** Returns the balance and its version, unless the rule rejects the read. */
   read(token: number): StorageAnswer {
-    return this.reply(this.rule.read(this.store, { token }));
+    return this.answer(this.rule.read(this.store, { token }));
   }
 
   /**
@@ -124,10 +124,10 @@ export class ProtectedAccount implements AccountStorage {
       this.store.balance = balance;
       this.store.version += 1;
     }
-    return this.reply(accepted);
+    return this.answer(accepted);
   }
 
-  private reply(accepted: boolean): StorageAnswer {
+  private answer(accepted: boolean): StorageAnswer {
     const { balance, highestToken, version } = this.store;
     return accepted
       ? { kind: 'accepted', balance, version }
