@@ -21,12 +21,14 @@ export type {
 export { assertNoRace, race } from './core/race';
 export type {
   Access as RaceAccess,
+  Autocommit as RaceAutocommit,
   OpenResource as RaceOpenResource,
   RaceClock,
   RaceResource,
   Reply as RaceReply,
   Request as RaceRequest,
   Scheduler as RaceScheduler,
+  Uncommitted as RaceUncommitted,
 } from './core/resource';
 export type {
   RaceCounterexample,
@@ -38,6 +40,7 @@ export type {
   RaceProgress,
   RaceResult,
   RaceRun,
+  RaceSlowCommits,
   RaceStep,
 } from './core/result';
 export type { ShownRun as RaceShownRun } from './core/story';

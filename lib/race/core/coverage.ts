@@ -4,7 +4,7 @@ import { Histories } from './histories';
 import type { Move, Mover } from './moves';
 import type { Settings } from './options';
 import type { RaceFaults } from './faults';
-import type { OpenResource, Reply } from './resource';
+import type { OpenResource, Reply, Request } from './resource';
 import type { RaceResult, RaceStep } from './result';
 
 /** What a search has really exercised, so that a pass claims no more than that. */
@@ -13,6 +13,8 @@ export class Coverage {
   readonly warnings = new Set<string>();
   readonly histories = new Histories();
   usesRandom = false;
+  /** A client has sent a request that could commit slowly. */
+  hasAutocommit = false;
 
   /** The most faults of each kind that one run had. */
   readonly #faults: RaceFaults = {};
@@ -21,9 +23,14 @@ export class Coverage {
   /** The last error of each command. */
   readonly #errors = new Map<string, unknown>();
   #difference?: string;
+  /** A request has changed a resource, or may have. */
+  #hasChange = false;
 
-  /** Records that a client's command got a reply, and whether the reply was an error. */
-  addReply(client: string, command: string, reply: Reply): void {
+  /** Records that a client's request got a reply, and whether the reply was an error. */
+  addReply(client: string, request: Request, reply: Reply): void {
+    const { command } = request;
+    this.hasAutocommit ||= request.autocommit !== undefined;
+    this.#hasChange ||= !request.changedNothing?.(reply);
     this.#activeClients.add(client);
     if ('value' in reply) this.#succeeded.add(command);
     else if (!isInjected(reply.error)) this.#errors.set(command, reply.error);
@@ -93,6 +100,15 @@ export class Coverage {
       gaps: [...gaps, ...doubts.flatMap((each) => each.gaps)],
       warnings: [...warnings, ...this.warnings, ...doubts.flatMap((each) => each.warnings)],
     };
+  }
+
+  /** Returns a warning for a pass, if no request has changed anything. */
+  doubtsAboutChanges(): string[] {
+    if (this.#hasChange || this.#succeeded.size === 0) return [];
+    return [
+      'No client changed anything in any run, so the properties may hold only because nothing ' +
+        'happened. Add a property under sometimes to show that the work gets done.',
+    ];
   }
 
   #doubtsAboutClients(): { gaps: string[]; warnings: string[] } {

@@ -9,6 +9,8 @@ import type { OpenResource, RaceClock, Scheduler } from './resource';
 
 /** This is more than the character code of any client's name, so no two clients share a seed. */
 const SEEDS_PER_SEARCH = 100;
+/** A reset takes about as long as this many requests. */
+const STEPS_PER_RESET = 4;
 
 /** What all the runs of one search have in common: host, clock, resources, and a way to end it. */
 export class Environment implements Scheduler {
@@ -19,6 +21,9 @@ export class Environment implements Scheduler {
   nowMs = START_MS;
   /** How many random numbers the shared objects have drawn in this run. */
   draws = 0;
+  /** How many runs have begun, and how much work they have done, in the equivalent of steps. */
+  runs = 0;
+  steps = 0;
 
   readonly #globals = simulateGlobals();
   readonly #stopped = new AbortController();
@@ -65,6 +70,8 @@ export class Environment implements Scheduler {
   async reset(): Promise<Record<string, unknown>> {
     this.nowMs = START_MS;
     this.draws = 0;
+    this.runs += 1;
+    this.steps += STEPS_PER_RESET;
     this.#random = seededRandom(this.seedFor());
     const views: Record<string, unknown> = {};
     for (const [name, resource] of this.resources) {

@@ -20,3 +20,14 @@ export class RaceError extends Error {
     return this.#result;
   }
 }
+
+/** The same moves had different effects in two runs. */
+export class NotRepeatable extends RaceError {
+  constructor({ path }: { path: string[] }, difference: string) {
+    super(
+      `Not repeatable: ${path.length > 0 ? `after ${path.join('')}` : 'at the start'}, ` +
+        `${difference}. Look for state that outlives a run (a variable outside the client, a ` +
+        'cache, a table that the reset misses), or a decision that depends on a random id.',
+    );
+  }
+}

@@ -7,6 +7,8 @@ export interface Branch {
   offer: string;
   /** The preemptions and faults from the root to here. */
   cost: number;
+  /** If the move is a slow commit: what the search has learned about its statement since. */
+  statement?: { onlyReads: boolean };
 }
 
 /** The branches that haven't been played, the cheapest first. Each stands for at least one run. */
@@ -16,10 +18,10 @@ export class Frontier<Item extends { cost: number } = Branch> {
   #cheapestDropped = Infinity;
 
   constructor(
-    root: Item,
+    root: Item | undefined,
     private readonly limits: { upTo: number; maxOrderings: number },
   ) {
-    this.add(root);
+    if (root) this.add(root);
   }
 
   /** The cost of the cheapest branch that hasn't been taken. Infinite if there is none. */

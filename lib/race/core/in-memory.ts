@@ -40,11 +40,17 @@ export function inMemory<Target extends object>(
   return { open: async (scheduler) => new InMemory(create, scheduler) };
 }
 
+/** Comparing takes time, so after this many requests the object is assumed to have changed. */
+const MAX_COMPARISONS = 1_000;
+
 const NEEDS_NEW_OBJECT =
   'inMemory needs a function that returns a new object for each run: inMemory(() => new Account()).';
 
 class InMemory<Target extends object> implements OpenResource<Remote<Target>, Target> {
   #target!: Target;
+  /** The fingerprint of the object with which the first run began. */
+  #initial?: string;
+  #comparisons = 0;
   readonly #copies = new ChangedCopies();
 
   constructor(
@@ -60,6 +66,7 @@ class InMemory<Target extends object> implements OpenResource<Remote<Target>, Ta
     if (Object(target) !== target || target === previous || isPromise(target)) {
       throw this.scheduler.refuse(NEEDS_NEW_OBJECT);
     }
+    if (!previous) this.#initial = this.#contents();
     return target;
   }
 
@@ -99,6 +106,21 @@ class InMemory<Target extends object> implements OpenResource<Remote<Target>, Ta
 
   async close(): Promise<void> {}
 
+  #isAsAtFirst(): boolean {
+    this.#comparisons += 1;
+    if (this.#initial === undefined || this.#comparisons > MAX_COMPARISONS) return false;
+    return this.#contents() === this.#initial;
+  }
+
+  /** Reading the object is only for a warning, so a Proxy that throws must not end the search. */
+  #contents(): string | undefined {
+    try {
+      return this.fingerprint();
+    } catch {
+      return undefined;
+    }
+  }
+
   #call(name: string, given: unknown[], submit: (request: Request) => void): Promise<unknown> {
     const target = this.#target as Record<string, (...args: unknown[]) => unknown>;
     let passesFunction = false;
@@ -130,6 +152,7 @@ class InMemory<Target extends object> implements OpenResource<Remote<Target>, Ta
         send,
         passesFunction,
         fingerprint: () => fingerprint([name, args]),
+        changedNothing: () => this.#isAsAtFirst(),
         deliver: (reply) => ('error' in reply ? reject(reply.error) : resolve(reply.value)),
         describe: () => `${name}(${args.map((arg) => formatValue(arg, 1)).join(', ')})`,
         describeReply: (value) => (value === undefined ? 'done' : formatValue(value)),

@@ -22,6 +22,8 @@ export interface PendingCall {
   request: Pick<Request, 'command' | 'connection' | 'isResent'>;
   isSent: boolean;
   reply?: object;
+  /** It has written, and its slow commit is the next thing to happen to it. */
+  awaitsCommit?: boolean;
 }
 
 export interface Position<Who extends Mover> {
@@ -50,7 +52,7 @@ export type RequestFault = 'request lost' | 'reply lost' | 'reply late' | 'reque
 
 export type Action<Who extends Mover> =
   | { kind: 'request'; client: Who; call: Who['calls'][number]; fault?: RequestFault }
-  | { kind: 'reply' | 'arrival'; client: Who; call: Who['calls'][number] }
+  | { kind: 'reply' | 'arrival' | 'write' | 'commit'; client: Who; call: Who['calls'][number] }
   | { kind: 'resend'; client: Who; calls: Who['calls'] }
   | { kind: 'timer'; client: Who; timer: NonNullable<Who['timers']['next']> }
   | { kind: 'crash' | 'disconnect'; client: Who }
@@ -117,7 +119,7 @@ export function budgetAfter({ spends, action }: Move<Mover>, budget: Budget): Bu
  * fault, because the fault already counts as a preemption.
  */
 export function currentAfter<Who extends Mover>(move: Move<Who>, current?: Who): Who | undefined {
-  if (move.spends) return undefined;
+  if (move.spends || move.action.kind === 'write') return undefined;
   return move.action.kind === 'arrival' ? current : move.action.client;
 }
 
@@ -156,7 +158,7 @@ export function describeOffer(moves: Move<Mover>[]): string {
 
 /** Returns the names of an ordering's moves. Spaces are ignored. */
 export function parseOrdering(ordering: string, { skew }: Budget): string[] {
-  const move = /[A-Z]\d*(?:[-?~!#>@^]|\*+)?/g;
+  const move = /[A-Z]\d*(?:[-?~!#>@^+]|\*+)?/g;
   const [stray] = ordering.replace(move, '').trim();
   if (stray) {
     throw new RaceError(
@@ -280,6 +282,7 @@ function readyActions<Who extends Mover>(client: Who, nowMs: number): Action<Who
   for (const call of client.calls) {
     if (isQueued(call, client.calls)) continue;
     if (!call.isSent) actions.push({ kind: 'request', client, call });
+    else if (call.awaitsCommit) actions.push({ kind: 'commit', client, call });
     else if (call.reply) actions.push({ kind: 'reply', client, call });
   }
   const timer = client.timers.next;

@@ -27,6 +27,11 @@ export interface RaceOptions<Shared extends RaceShared = RaceShared> {
    * requires that clients and properties keep no state outside `shared`.
    */
   merge?: boolean;
+  /**
+   * Which orderings with a slow commit are tried on PostgreSQL, once the others have passed. In
+   * those, one write outside a transaction commits in a later step. 'simplest' by default.
+   */
+  slowCommits?: 'simplest' | 'all' | 'none';
   /** Chooses the numbers that `Math.random` returns, and the random tokens. 0 by default. */
   seed?: number;
   /** The most runs that the search may play. 100,000 by default. */
@@ -94,6 +99,7 @@ const DEFAULTS: Omit<Settings, 'isSlowByDefault'> = {
   upTo: Infinity,
   countAll: false,
   merge: false,
+  slowCommits: 'simplest',
   seed: 0,
   maxOrderings: 100_000,
   maxStates: 1_000_000,
@@ -119,8 +125,11 @@ export function settingsOf(options: unknown): Settings {
   checkFunctions(settings);
   checkParticipants(settings);
   checkNumbers(settings);
-  const { replay = '', merge } = settings;
+  const { replay = '', merge, slowCommits } = settings;
   if (typeof merge !== 'boolean') reject('merge', 'true or false', merge);
+  if (!['simplest', 'all', 'none'].includes(slowCommits)) {
+    reject('slowCommits', "'simplest', 'all' or 'none'", slowCommits);
+  }
   if (typeof replay !== 'string') reject('replay', "an ordering, such as 'ABAB'", replay);
   return settings;
 }

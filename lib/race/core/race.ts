@@ -75,7 +75,7 @@ async function runSearch(settings: Settings, signals: AbortSignal[]): Promise<Ra
     return search.result();
   } catch (error) {
     if (error !== OUT_OF_TIME) throw error;
-    search.stoppedBy = 'maxMs';
+    search.runOutOfTime();
     return search.result();
   } finally {
     for (const signal of signals) signal.removeEventListener('abort', onAbort);

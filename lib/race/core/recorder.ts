@@ -2,9 +2,12 @@ import type { Call, Client } from './client';
 import { formatValue } from './format';
 import { START_MS } from './globals';
 import type { Move } from './moves';
-import type { RaceClock } from './resource';
+import type { RaceClock, Reply } from './resource';
 import type { RaceStep } from './result';
 import { RunInspector } from './run-inspector';
+
+/** How a report names the commit of a query that was sent outside a transaction. */
+export const AUTOCOMMIT = '(autocommit)';
 
 /** Writes down the steps of a run. That takes time, so most runs have none. */
 export class Recorder {
@@ -30,7 +33,10 @@ export class Recorder {
       case 'start':
       case 'skew':
       case 'resend':
-        return; // A skew isn't a step, and `addResent` adds a step for each request.
+      case 'commit':
+        return; // A skew isn't a step, and `addResent` and `addCommit` add their own steps.
+      case 'write':
+        return this.#addRequest(name, action.client, action.call);
       case 'arrival':
         return this.#addRequest(name, action.client, action.call, { delayed: 'arrived' });
       case 'request': {
@@ -52,6 +58,23 @@ export class Recorder {
   addResent(client: Client, call: Call, isFirstOfMove: boolean): void {
     const move = isFirstOfMove ? this.#move : '';
     this.#addRequest(move, client, call, { fault: 'reply lost', isResent: true });
+  }
+
+  /** Adds the result of a write that hasn't been committed. */
+  addUncommitted(client: Client, call: Call, reply: Reply): void {
+    const step = this.#sending?.call === call ? this.#sending.step : this.#add('reply', '', client);
+    Object.assign(step, describe({ ...call, reply }), { isUncommitted: true });
+  }
+
+  /** Adds the step of a slow commit, and returns a function that adds its reply. */
+  addCommit(move: string, client: Client, { resource }: Call): (reply: Reply) => void {
+    this.#sending = undefined; // A request that waits for this commit is answered in a later step.
+    const step = Object.assign(this.#add('request', move, client), {
+      resource,
+      request: AUTOCOMMIT,
+    });
+    return (reply) =>
+      Object.assign(step, 'error' in reply ? describeError(reply) : { reply: 'done' });
   }
 
   /** Adds the step in which a driver ends its client's process. */
@@ -87,5 +110,9 @@ function describeReply({ request, reply }: Call): Partial<RaceStep> {
     const text = request.describeReply(reply.value);
     return request.isRejection?.(reply.value) ? { reply: text, isRejected: true } : { reply: text };
   }
-  return { reply: String(Object(reply.error).message ?? formatValue(reply.error)), isError: true };
+  return describeError(reply);
+}
+
+function describeError({ error }: { error: unknown }): Partial<RaceStep> {
+  return { reply: String(Object(error).message ?? formatValue(error)), isError: true };
 }

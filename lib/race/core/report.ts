@@ -73,7 +73,7 @@ export function reportOf(result: RaceResult): Report {
       ...new Set([
         ...gaps,
         ...advice,
-        ...(replayed ? faultSentences(replayed) : [faultsNote(result.faults)]),
+        ...(replayed ? faultSentences(replayed) : [faultsNote(result)]),
         ...(merged ? [mergeNote(merged)] : []),
         ...warnings,
       ]),
@@ -196,7 +196,7 @@ function withUpTo({ completeUpTo }: RaceResult): string {
   return `with at most ${count(completeUpTo, 'preemption or fault', 'preemptions and faults')}`;
 }
 
-function faultsNote(faults: RaceFaults): string {
+function faultsNote({ faults, slowCommits }: RaceResult): string {
   const injected: string[] = [];
   const others: string[] = [];
   for (const [kind, names] of Object.entries(FAULT_NAMES)) {
@@ -206,9 +206,22 @@ function faultsNote(faults: RaceFaults): string {
     else
       injected.push(`${count(budget.length, ...names)} of ${listOf(budget.map(formatNumber))} ms`);
   }
-  if (injected.length === 0) return 'The search did not inject any faults.';
-  const rest = others.length > 0 ? ` It did not inject ${listOf(others, 'or')}.` : '';
-  return `In each run, the search injected at most ${listOf(injected)}.${rest}`;
+  const tried =
+    injected.length > 0 ? [`In each run, the search injected at most ${listOf(injected)}.`] : [];
+  const { orderings = 0, exhausted = true } = slowCommits ?? {};
+  const subject = (): string => (tried.length > 0 ? 'It' : 'The search');
+  if (orderings > 0) {
+    tried.push(`${subject()} also tried ${count(orderings, 'ordering')} with a slow commit.`);
+  }
+  const untried =
+    injected.length > 0 ? others : [orderings > 0 ? 'any other faults' : 'any faults'];
+  if (!exhausted) {
+    untried.unshift(orderings > 0 ? 'the remaining orderings with a slow commit' : 'slow commits');
+  }
+  if (slowCommits) untried.unshift('races inside a statement');
+  if (untried.length === 0) return tried.join(' ');
+  const verb = slowCommits ? 'try' : 'inject';
+  return [...tried, `${subject()} did not ${verb} ${listOf(untried, 'or')}.`].join(' ');
 }
 
 /** Explains the violation of a property that expects every client to finish. */
@@ -241,6 +254,13 @@ export function adviceFor(
       `In this run, a request was so slow that ${timer.client}'s timer of ` +
         `${formatNumber(timer.ms!)} ms fired first, which the search allows once by default. If that ` +
         "timer is a library's own timeout, and you don't want to test it, set faults: { slow: 0 }.",
+    );
+  }
+  const write = counterexample?.steps.find(({ move }) => move.endsWith('+'));
+  if (write) {
+    advice.push(
+      `In this run, ${write.client}'s query had a slow commit. A query outside a transaction still ` +
+        'commits only after it has written, and a query that starts in between sees the old rows.',
     );
   }
   if (!merge && (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings')) {

@@ -43,6 +43,10 @@ export interface OpenResource<Handle = unknown, View = unknown> {
    * are only merged if the resource has received the same requests since its last fingerprint.
    */
   fingerprint?(): Promise<string | undefined> | string | undefined;
+  /** Its requests are SQL statements, so a pass says which races in and between them it left out. */
+  runsStatements?: boolean;
+  /** Returns sentences about how the simulation may have caused the failure of the latest run. */
+  advise?(): string[];
   /** Called when a run has reached its end. */
   afterRun?(): void;
   /** Called when the search ends, for findings that can only be judged after all runs. */
@@ -105,10 +109,31 @@ export interface Request<Value = unknown> {
   isLocal?: boolean;
   /** An argument contains a function, through which the resource can affect the client directly. */
   passesFunction?: boolean;
+  /** Is set if the request is a transaction by itself, whose commit can be a separate step. */
+  autocommit?: Autocommit;
+  /** Whether this reply shows that the resource is as it was. In doubt, it returns false. */
+  changedNothing?(reply: Reply<Value>): boolean;
   describe(): string;
   describeReply(value: Value): string;
   /** Whether a reply that isn't an error still means that the request was rejected. */
   isRejection?(value: Value): boolean;
+}
+
+export interface Autocommit {
+  /** Is shared by all requests with the same text. Once `onlyReads` is set, none commits slowly. */
+  statement: { onlyReads: boolean };
+  /** Does what `send` does, but doesn't commit. */
+  sendUncommitted(answer: (reply: Reply) => void): Promise<Uncommitted>;
+}
+
+/** The open transaction of a single request. */
+export interface Uncommitted {
+  /** Asks the server whether the request has written, while still letting others read. */
+  hasWritten(): Promise<boolean>;
+  /** Whether another request is waiting for the commit. */
+  isBlocking(): boolean;
+  /** Ends the transaction, and answers with the reply that the client is to get. */
+  commit(answer: (reply: Reply) => void): Promise<void>;
 }
 
 /** Returns a `submit` for properties, which sends requests in order without holding any back. */

@@ -20,6 +20,8 @@ export interface RaceResult extends RaceProgress {
   stoppedBy?: 'failure' | 'replay' | 'upTo' | 'maxOrderings' | 'maxStates' | 'maxSteps' | 'maxMs';
   /** With `merge`: how much was really played. It is missing if the states couldn't be merged. */
   merged?: RaceMerged;
+  /** On PostgreSQL, once the ordinary orderings have passed: the search for slow commits. */
+  slowCommits?: RaceSlowCommits;
   /** A failing run with the fewest preemptions and faults, up to the step at which it fails. */
   counterexample?: RaceCounterexample;
   /** The first run that was cut off at `maxSteps`. */
@@ -48,6 +50,14 @@ export interface RaceMerged {
   runs: number;
   /** How many more orderings were played in full, to check that they agree with the states. */
   guardRuns: number;
+}
+
+/** The orderings in which one write outside a transaction commits in a later step. */
+export interface RaceSlowCommits {
+  /** How many were played. The result's own `orderings` includes them only if one of them failed. */
+  orderings: number;
+  /** None is left that `upTo` allows. */
+  exhausted: boolean;
 }
 
 /** How the clients have fared so far. */
@@ -126,6 +136,8 @@ export interface RaceStep {
   fault?: 'request lost' | 'reply lost' | 'reply late';
   /** The reply was lost with the connection, and the driver sends the request again later. */
   isResent?: boolean;
+  /** The request has written, but its commit is a later step, and the client has no reply yet. */
+  isUncommitted?: boolean;
   /** A delayed request has two steps. It fails when it is `sent`, and takes effect once it has `arrived`. */
   delayed?: 'sent' | 'arrived';
   /** Why the driver ended the client's process, in a `crash` that wasn't injected. */

@@ -20,6 +20,7 @@ import {
 import type { Recorder } from './recorder';
 import type { Reply } from './resource';
 import type { RaceFailure, RaceOutcome } from './result';
+import { SlowCommit } from './slow-commit';
 
 export interface RunOptions {
   recorder?: Recorder;
@@ -48,6 +49,7 @@ export class Run implements Position<Client> {
   failure?: RaceFailure;
   /** It reached `maxSteps`. */
   isCut = false;
+  slowCommit?: SlowCommit;
   /** The clients in the order of the options. The order of `clients` changes during the run. */
   readonly declared: Client[];
 
@@ -118,7 +120,8 @@ export class Run implements Position<Client> {
 
       const moves = this.#moves();
       if (moves.length === 0) return isProbe ? undefined : this.#checkEnd();
-      this.isCut = this.path.length === environment.settings.maxSteps;
+      // A slow commit adds a step to a run that was within the limit.
+      this.isCut = this.path.length === environment.settings.maxSteps + (this.slowCommit ? 1 : 0);
       const move = this.isCut ? undefined : choose(moves);
       if (!move) return;
       observer?.beforeMove(move);
@@ -145,6 +148,7 @@ export class Run implements Position<Client> {
     const { environment } = this;
     const { action, spends } = move;
     this.path.push(move.name);
+    environment.steps += 1;
     if (spends) {
       this.#faults.push(move);
       environment.coverage.addFault(spends, this.#faults);
@@ -160,6 +164,7 @@ export class Run implements Position<Client> {
     // One move can answer several requests: its own, and those that waited for a lock. If a driver
     // then ends its process, that releases more locks.
     for (;;) {
+      if (this.slowCommit) await this.slowCommit.afterMove(this.path.length);
       for (const client of this.clients) {
         for (const call of client.calls) {
           if (call.reply && !call.fault) await client.deliver(call, call.reply);
@@ -180,6 +185,11 @@ export class Run implements Position<Client> {
           ? this.#sendAndWait(client, call)
           : this.#lose(client, call);
       }
+      case 'write':
+        this.slowCommit = new SlowCommit(action.client, action.call, this.options.recorder);
+        return this.slowCommit.write();
+      case 'commit':
+        return this.slowCommit!.commit(this.path.at(-1)!);
       case 'reply':
         return action.client.deliver(action.call, action.call.reply!);
       case 'arrival':
@@ -220,7 +230,7 @@ export class Run implements Position<Client> {
       call.reply = reply;
       call.timer?.close();
       if (this.options.keepsHistories) call.replyId = this.#idOfReply(call, reply);
-      this.environment.coverage.addReply(client.name, call.request.command, reply);
+      this.environment.coverage.addReply(client.name, call.request, reply);
       this.options.recorder?.addReply(client, call);
     });
   }

@@ -1,7 +1,7 @@
 import type { Client } from './client';
 import { adviceFor } from './report';
 import type { Environment } from './environment';
-import { RaceError } from './errors';
+import { NotRepeatable, RaceError } from './errors';
 import { type Branch, Frontier, pathTo } from './frontier';
 import { MergedSearch } from './merge/search';
 import { CannotMerge } from './merge/state';
@@ -9,6 +9,8 @@ import { describeOffer, freeMove, type Move } from './moves';
 import { Recorder } from './recorder';
 import type { RaceMerged, RaceProgress, RaceResult, RaceRun } from './result';
 import { Run } from './run';
+import { slowCommitMoves } from './slow-commit';
+import { SlowCommitSearch } from './slow-commit-search';
 
 /**
  * A busy loop has endless orderings, so the search gives up after this many runs have been cut off.
@@ -34,14 +36,18 @@ export class Search {
   readonly #offers = new Map<string, string>();
   readonly #firstRun: Recorder;
   #cutRuns = 0;
+  /** What the resources have to say about the counterexample. */
+  #advice: string[] = [];
   /** Is set while states are being merged. */
   #merging?: MergedSearch;
   #merged?: RaceMerged;
+  readonly #slow: SlowCommitSearch;
 
   constructor(private readonly environment: Environment) {
     const { settings } = environment;
     this.#firstRun = new Recorder(environment.clock);
     this.#frontier = new Frontier({ move: '', offer: '', cost: 0 }, settings);
+    this.#slow = new SlowCommitSearch(environment, this.#frontier);
     this.#sometimes = Object.fromEntries(Object.keys(settings.sometimes).map((name) => [name, 0]));
   }
 
@@ -51,20 +57,26 @@ export class Search {
 
   /** Plays orderings until one fails, all are covered, or a limit is reached. */
   async explore(): Promise<void> {
-    if (this.environment.settings.merge && (await this.#merge())) return;
-    await this.#playAll();
-    if (this.#progress.violations > 0 || this.#cutRuns > 0) return;
-    // State that survives a reset can hide a race from every run but the first.
-    const { record } = await this.#record([], false);
-    this.environment.coverage.compareRepeat(this.#firstRun.steps, record.steps);
-    // The clients always start in the same order, which hides a variable that they share at once.
-    await new Run(this.environment, { keepsHistories: true, isProbe: true }).play(freeMove);
+    const { settings, resources } = this.environment;
+    if (!settings.merge || !(await this.#merge())) {
+      await this.#playAll();
+      if (this.#progress.violations === 0 && this.#cutRuns === 0) await this.#findOutsideState();
+    }
+    const hasStatements = [...resources.values()].some(({ runsStatements }) => runsStatements);
+    if (hasStatements && this.result().ok) await this.#playSlowCommits();
+  }
+
+  /** Records that the search has reached `maxMs`. */
+  runOutOfTime(): void {
+    this.stoppedBy = this.#slow.reach('maxMs').stoppedBy ?? this.stoppedBy;
   }
 
   /** Plays one ordering, and throws a `RaceError` if one of its moves isn't possible. */
   async replay(names: string[]): Promise<void> {
     const { run, record } = await this.#record(names);
-    const differsAt = names.findIndex((name, index) => name !== run.path[index]);
+    const differsAt = run.slowCommit?.isPointless
+      ? names.findIndex((name) => name.endsWith('+'))
+      : names.findIndex((name, index) => name !== run.path[index]);
     const endsEarly = run.isCut || ['invariant', 'threw'].includes(run.failure?.kind ?? '');
     if (differsAt >= 0 && !(endsEarly && differsAt === run.path.length)) {
       const number = names.slice(0, differsAt + 1).filter(Boolean).length;
@@ -85,12 +97,16 @@ export class Search {
     const { progress, stoppedBy } = this;
     const merged = this.#merging?.work ?? this.#merged;
     const summary = coverage.summary(settings, resources.values(), progress.violations > 0);
-    const advice = adviceFor(settings, stoppedBy, this.#runs.counterexample);
+    const advice = [...adviceFor(settings, stoppedBy, this.#runs.counterexample), ...this.#advice];
     const isWhole = this.#cutRuns === 0 && coverage.gaps.size === 0;
     const isAllAsked = isWhole && (!stoppedBy || stoppedBy === 'upTo' || stoppedBy === 'replay');
     // A single replayed run can't be expected to make every `sometimes` property true.
     const sometimes = stoppedBy === 'replay' ? {} : this.#sometimes;
     const isVacuous = summary.gaps.length > 0 || Object.values(sometimes).includes(0);
+    const hasOutcome = Object.values(sometimes).some((times) => times > 0);
+    const isBlankPass = isAllAsked && progress.violations === 0 && !hasOutcome;
+    if (isBlankPass && stoppedBy !== 'replay')
+      summary.warnings.push(...coverage.doubtsAboutChanges());
     return {
       ok: progress.violations === 0 && isAllAsked && !isVacuous,
       ...progress,
@@ -98,6 +114,7 @@ export class Search {
       stoppedBy,
       ...this.#runs,
       ...(merged && { merged }),
+      ...(this.#slow.outcome && { slowCommits: { ...this.#slow.outcome } }),
       properties: {
         invariants: Object.keys(settings.invariants),
         atEnd: Object.keys(settings.atEnd),
@@ -139,7 +156,10 @@ export class Search {
         return;
       }
       try {
-        await this.#play(branch);
+        const run = await this.#play(branch);
+        const isFirst = run.failure ? !this.#runs.counterexample : run.isCut && !this.#runs.cutRun;
+        if (isFirst) await this.#confirm(run);
+        this.#count(run);
       } catch (error) {
         // After a gap, the result already says that the server decides some of the runs.
         if (!(error instanceof NotRepeatable) || coverage.gaps.size === 0) throw error;
@@ -149,6 +169,23 @@ export class Search {
       }
     }
     if (this.#cutRuns > 0) this.stoppedBy = 'maxSteps';
+  }
+
+  async #findOutsideState(): Promise<void> {
+    // State that survives a reset can hide a race from every run but the first.
+    const { record } = await this.#record([], false);
+    this.environment.coverage.compareRepeat(this.#firstRun.steps, record.steps);
+    // The clients always start in the same order, which hides a variable that they share at once.
+    await new Run(this.environment, { keepsHistories: true, isProbe: true }).play(freeMove);
+  }
+
+  async #playSlowCommits(): Promise<void> {
+    const { stoppedBy, run } = await this.#slow.explore((branch) => this.#play(branch));
+    if (run) await this.#confirm(run);
+    this.stoppedBy = stoppedBy ?? this.stoppedBy;
+    if (!run?.failure) return;
+    this.#progress.orderings += this.#slow.outcome!.orderings;
+    this.#progress.violations += 1;
   }
 
   #reasonToStop(): RaceResult['stoppedBy'] {
@@ -161,42 +198,57 @@ export class Search {
   }
 
   /** Follows a branch, and goes on with free moves. Every move not taken there is a new branch. */
-  async #play(branch: Branch): Promise<void> {
+  async #play(branch: Branch): Promise<Run> {
     const known = pathTo(branch);
     const run = new Run(this.environment, {
       recorder: branch.parent ? undefined : this.#firstRun,
-      keepsHistories: this.#progress.orderings < COMPARED_RUNS,
+      keepsHistories: !this.#slow.outcome && this.#progress.orderings < COMPARED_RUNS,
     });
     let tip = branch;
     const choose = (moves: Move<Client>[]): Move<Client> => {
+      const { slowCommit } = run;
+      // Even a pointless run is played to its end, because a client may clean up after itself.
+      if (slowCommit?.isPointless) return freeMove(moves);
       const offer = describeOffer(moves);
       const expected = known[run.path.length];
       if (!expected) {
-        const move = freeMove(moves);
-        tip = this.#branchOut(tip, offer, moves, move);
-        return move;
+        const useful = slowCommit?.worthTrying(moves, run.path.length) ?? moves;
+        const move = useful.find(({ cost }) => cost === 0);
+        tip = this.#branchOut(run, tip, offer, useful, move);
+        // Only the commit was free, and it would directly follow its write.
+        if (!move) slowCommit!.isPointless = true;
+        return move ?? freeMove(moves);
       }
-      const move = moves.find(({ name }) => name === expected.move);
+      const move = moveNamed(expected.move, moves, run);
       if (move && offer === expected.offer) return move;
       throw new NotRepeatable(run, `one run went on with (${expected.offer}), one with (${offer})`);
     };
     await run.play(choose, this.environment.settings.countAll);
-    if (run.path.length < known.length && !run.failure) {
+    if (run.path.length < known.length && !run.failure && !run.slowCommit?.isPointless) {
       throw new NotRepeatable(run, 'one run ended, and another went on');
     }
-    const isFirst = run.failure ? !this.#runs.counterexample : run.isCut && !this.#runs.cutRun;
-    if (isFirst) await this.#confirm(run);
-    this.#count(run);
+    return run;
   }
 
-  #branchOut(parent: Branch, text: string, moves: Move<Client>[], taken: Move<Client>): Branch {
+  /** Queues the moves that aren't taken, and returns the branch at which the run now is. */
+  #branchOut(
+    run: Run,
+    parent: Branch,
+    text: string,
+    moves: Move<Client>[],
+    taken?: Move<Client>,
+  ): Branch {
     const offer = this.#offers.get(text) ?? text;
     this.#offers.set(offer, offer);
     const child = ({ name, cost }: Move<Client>): Branch => {
       return { parent, move: name, offer, cost: parent.cost + cost };
     };
-    for (const move of moves) if (move !== taken) this.#frontier.add(child(move));
-    return child(taken);
+    const queue = run.slowCommit ? this.#slow : this.#frontier;
+    for (const move of moves) if (move !== taken) queue.add(child(move));
+    for (const move of run.slowCommit ? [] : slowCommitMoves(moves, run.clients)) {
+      this.#slow.add({ ...child(move), statement: move.statement });
+    }
+    return taken ? child(taken) : parent;
   }
 
   /** Plays a run again: that records its steps, and proves that its ordering replays. */
@@ -216,9 +268,7 @@ export class Search {
   async #record(names: string[], mayBeShown = true): Promise<{ run: Run; record: RaceRun }> {
     const recorder = new Recorder(this.environment.clock, mayBeShown);
     const run: Run = new Run(this.environment, { recorder });
-    await run.play(
-      (moves) => moves.find(({ name }) => name === names[run.path.length]) ?? freeMove(moves),
-    );
+    await run.play((moves) => moveNamed(names[run.path.length], moves, run) ?? freeMove(moves));
     const { steps, inspector } = recorder;
     const evidence = inspector?.evidence;
     const record: RaceRun = { ordering: run.path.join(''), steps, evidence, ...run.outcome };
@@ -227,8 +277,12 @@ export class Search {
   }
 
   #keep({ failure, isCut }: Run, record: RaceRun): void {
-    if (failure) this.#runs.counterexample = { ...record, failure };
-    else if (isCut) this.#runs.cutRun = record;
+    if (failure) {
+      this.#runs.counterexample = { ...record, failure };
+      this.#advice = [...this.environment.resources.values()].flatMap(
+        (each) => each.advise?.() ?? [],
+      );
+    } else if (isCut) this.#runs.cutRun = record;
   }
 
   #count({ failure, isCut, happened }: Run): void {
@@ -240,12 +294,12 @@ export class Search {
   }
 }
 
-class NotRepeatable extends RaceError {
-  constructor({ path }: Run, difference: string) {
-    super(
-      `Not repeatable: ${path.length > 0 ? `after ${path.join('')}` : 'at the start'}, ` +
-        `${difference}. Look for state that outlives a run (a variable outside the client, a ` +
-        'cache, a table that the reset misses), or a decision that depends on a random id.',
-    );
-  }
+function moveNamed(
+  name: string | undefined,
+  moves: Move<Client>[],
+  run: Run,
+): Move<Client> | undefined {
+  const isSlowCommit = name?.endsWith('+') && !run.slowCommit;
+  const candidates = isSlowCommit ? slowCommitMoves(moves, run.clients) : moves;
+  return candidates.find((move) => move.name === name);
 }

@@ -124,7 +124,8 @@ function columnsOf(run: ShownRun): { resource: string; field: string; heading: s
 function describeStep(step: RaceStep): { action: string; reply?: string } {
   const request = shorten(abbreviateUuids(step.request ?? ''), 90);
   const value = `→ ${shorten(abbreviateUuids(step.reply ?? ''), 70)}${step.isRejected ? ' (rejected)' : ''}`;
-  const reply = step.reply === undefined ? 'has to wait' : value;
+  const result = step.isUncommitted ? `${value} (not committed yet)` : value;
+  const reply = step.reply === undefined ? 'has to wait' : result;
   switch (step.kind) {
     case 'request': {
       if (step.fault === 'request lost') return { action: request, reply: '(request lost)' };

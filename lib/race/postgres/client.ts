@@ -3,7 +3,9 @@ import type { EventEmitter } from 'node:events';
 import type { ClientConfig, CustomTypesConfig, QueryConfig, QueryResult } from 'pg';
 import { ConnectionLost } from '../core/faults';
 import { count, formatValue } from '../core/format';
-import type { Reply, Request } from '../core/resource';
+import { AUTOCOMMIT } from '../core/recorder';
+import type { Autocommit, Reply, Request } from '../core/resource';
+import { changedNothing } from './changes';
 import type { Effects } from './effects';
 import { readsAndWrites } from './query-checker';
 import type { Driver, Result } from './session';
@@ -28,6 +30,8 @@ export interface Connection {
   beginImplicitly(): Promise<void>;
   /** Commits the transaction that `beginImplicitly` opened, if it opened one. */
   commitImplicitly(answer: Answer): Promise<void>;
+  /** Returns the means to send a query now, and to commit it in a later step. */
+  autocommitOf?(query: QueryConfig): Autocommit;
   close(): Promise<void>;
 }
 
@@ -120,8 +124,10 @@ export function scheduledClientClass(driver: Driver): new (config: Config) => Sc
         const commitsItself = !this.#expectsTransaction && !effects.has('controlsTransaction');
         this.#expectsTransaction =
           analyse(query.text).leavesTransactionOpen ?? this.#expectsTransaction;
-        if (commitsItself && readsAndWrites(effects)) this.#submitWithCommit(query, done);
-        else this.#owner.submit(this.#requestFor(query, done));
+        if (commitsItself && readsAndWrites(effects)) return this.#submitWithCommit(query, done);
+        const request = this.#requestFor(query, done);
+        if (commitsItself) this.#allowSlowCommit(request, query);
+        this.#owner.submit(request);
       });
     }
 
@@ -142,6 +148,7 @@ export function scheduledClientClass(driver: Driver): new (config: Config) => Sc
             done();
           },
           ...this.#faultsOf(() => request),
+          changedNothing: () => true,
           describe: () => 'closes its connection',
           describeReply: () => 'done',
         };
@@ -200,9 +207,16 @@ export function scheduledClientClass(driver: Driver): new (config: Config) => Sc
         (error) => (error ? done(error) : done(outcome.error, outcome.result)),
         (answer) => this.#connection.commitImplicitly(answer),
       );
-      commit.describe = () => '(autocommit)';
+      commit.describe = () => AUTOCOMMIT;
       this.#owner.submit(request);
       this.#owner.submit(commit);
+    }
+
+    #allowSlowCommit(request: Request, query: QueryConfig): void {
+      const autocommit = this.#connection.autocommitOf?.(query);
+      Object.defineProperty(request, 'autocommit', {
+        get: () => (this.#isCutOff(request) ? undefined : autocommit),
+      });
     }
 
     #requestFor(
@@ -223,6 +237,7 @@ export function scheduledClientClass(driver: Driver): new (config: Config) => Sc
           return connection.isLocal(query.text);
         },
         replyFingerprint: fingerprintOfReply,
+        changedNothing: (reply) => changedNothing(this.#owner.effectsOf(query.text), reply),
         describe: () =>
           `${query.text} ${query.values?.length ? formatValue(query.values) : ''}`.trim(),
         describeReply: describeResult,

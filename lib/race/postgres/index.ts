@@ -50,6 +50,8 @@ export function onPostgres(
           return createPool(() => server.connectObserver(), log.createSubmit()).handle;
         },
         connect: (submit, client) => createPool(() => server.connect(client), submit, max),
+        runsStatements: true,
+        advise: () => server.advise(),
         fingerprint: () => server.fingerprint(),
         inspect: () => server.inspect(log),
         close: () => server.close(),

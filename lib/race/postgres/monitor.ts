@@ -48,6 +48,11 @@ export class Monitor {
     return this.#running.has(session.pid);
   }
 
+  /** Returns whether a statement waits for a lock that a session holds. */
+  isBlocking({ pid }: Session): boolean {
+    return [...this.#running.values()].some(({ wait }) => wait?.blockers.includes(pid));
+  }
+
   /** Sends a statement without waiting for it, and calls `answer` when the server replies. */
   start(session: Session, query: QueryConfig, answer: (reply: Reply<Result>) => void): void {
     const onReply = (reply: Reply<Result>): void => {
@@ -115,8 +120,7 @@ export class Monitor {
             'End that session, or give the search a database of its own.',
         );
       }
-      const areBlocked =
-        stranger === undefined && waits.every(({ blockers }) => blockers.length > 0);
+      const areBlocked = stranger === undefined && waits.every((wait) => this.#isLasting(wait));
       // The reply isn't a snapshot, because one session may have unblocked another while it was
       // computed.
       const isSure = json === previous || (waits.length === 1 && waits[0].lock !== null);
@@ -124,6 +128,12 @@ export class Monitor {
       previous = json;
     }
     return new Map();
+  }
+
+  /** CREATE INDEX CONCURRENTLY waits for every older snapshot, even that of our own question. */
+  #isLasting({ blockers, lock }: Wait): boolean {
+    const isForQuestion = lock?.startsWith('(virtualxid') && blockers.includes(this.admin.pid);
+    return blockers.length > 0 && !isForQuestion;
   }
 
   async #untilReplyOrPoll(): Promise<void> {

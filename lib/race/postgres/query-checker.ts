@@ -49,12 +49,13 @@ export class QueryChecker {
       return [...(isInBlock ? ['a DO block'] : []), ...this.storedCode.findReached(own, trait)];
     };
 
-    if (
-      effects.has('controlsTransaction') &&
-      readsAndWrites(this.storedCode.reachedFrom(committed))
-    ) {
+    const beforeCommit = this.storedCode.reachedFrom(committed);
+    if (effects.has('controlsTransaction') && beforeCommit.has('writes')) {
+      const [what, first] = beforeCommit.has('reads')
+        ? ['reads, writes', 'read']
+        : ['writes', 'write'];
       warn(
-        'A single query reads, writes and commits, so no other client was run between its read ' +
+        `A single query ${what} and commits, so no other client was run between its ${first} ` +
           'and its commit. Send COMMIT as a query of its own to test that.',
       );
     }

@@ -3,7 +3,8 @@ import { RaceError } from '../core/errors';
 import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';
 import { START_MS } from '../core/globals';
-import type { Inspector, ReadLog, Reply, Scheduler } from '../core/resource';
+import type { Inspector, ReadLog, Reply, Scheduler, Uncommitted } from '../core/resource';
+import { reusesTimestamp, SAME_TIMESTAMP } from './changes';
 import type { Connection } from './client';
 import { Contents } from './contents';
 import type { Effects } from './effects';
@@ -16,6 +17,7 @@ import { type Driver, type Result, Session } from './session';
 import * as sql from './sql';
 import { analyse } from './statements';
 import { StoredCode } from './stored-code';
+import { type QueryOnConnection, statementOf, UncommittedQuery } from './uncommitted';
 
 export interface PostgresOptions {
   /** SQL that runs once, before the first reset. In its tables, `DEFAULT now()` is simulated. */
@@ -62,6 +64,10 @@ export class PostgresServer {
   readonly #links = new Set<Link>();
   /** All the links of the current run, in the order of their creation. */
   #linksOfRun: Link[] = [];
+  /** The query of the current run whose commit is slow. */
+  #uncommitted?: UncommittedQuery;
+  /** A write in the current run set a timestamp to the value that it expected to replace. */
+  #hasReusedTimestamp = false;
   #clockMs = START_MS;
   #hasClock = false;
   #hasBeenReset = false;
@@ -110,6 +116,8 @@ export class PostgresServer {
     if (!this.#hasBeenReset) await this.#readStoredCode();
     this.#hasBeenReset = true;
     this.#linksOfRun = [];
+    this.#hasReusedTimestamp = false;
+    this.#uncommitted = undefined;
     this.#contents.startRun();
   }
 
@@ -146,16 +154,12 @@ export class PostgresServer {
       send: (query, answer) => this.#send(link, query, answer),
       isLocal: (text) => this.#isLocal(link, text),
       abandon: () => void (link.isAbandoned = true),
-      beginImplicitly: async () => {
-        if (link.session && link.session.status !== 'I') return;
-        await this.#send(link, { text: 'BEGIN' }, () => {});
-        link.isImplicit = true;
-      },
-      commitImplicitly: async (answer) => {
-        if (!link.isImplicit && !link.isClosed) return answer({ value: [] });
-        link.isImplicit = false;
-        await this.#send(link, { text: 'COMMIT' }, answer);
-      },
+      beginImplicitly: () => this.#beginImplicitly(link),
+      commitImplicitly: (answer) => this.#commitImplicitly(link, answer),
+      autocommitOf: (query) => ({
+        statement: statementOf(this.effectsOf(query.text)),
+        sendUncommitted: (answer) => this.#sendUncommitted(link, query, answer),
+      }),
       close: () => {
         link.isClosed = true;
         link.mustCommit = link.isImplicit && link.session && this.#monitor.isBusy(link.session);
@@ -171,7 +175,7 @@ export class PostgresServer {
       status: 'I',
       send: async (query, answer) => {
         await this.#checker.refuseUnsupported(query);
-        const reply = await this.#observer.send(await this.#prepare(this.#observer, query));
+        const reply = await this.#observe(await this.#prepare(this.#observer, query));
         this.#contents.observe(query.text, this.effectsOf(query.text), reply);
         answer(reply);
       },
@@ -208,6 +212,11 @@ export class PostgresServer {
     return this.#checker.effectsOf(text);
   }
 
+  /** Returns sentences about how the simulated clock may have caused the failure of this run. */
+  advise(): string[] {
+    return this.#hasReusedTimestamp ? [SAME_TIMESTAMP] : [];
+  }
+
   /** BEGIN takes neither a snapshot nor a lock. It fixes now(), which matters once time has passed. */
   #isLocal({ session }: Link, text: string): boolean {
     const isIdle = !session || session.status === 'I';
@@ -227,7 +236,48 @@ export class PostgresServer {
     this.#checker.storedCode = storedCode;
     const problem = !this.options.allowRealTime && describeRealClock(storedCode);
     if (problem) this.scheduler.reportGap(problem);
+    else warnOfRealClock(storedCode, this.scheduler);
     await warnOfStoredCode(this.#observer, this.scheduler);
+  }
+
+  async #beginImplicitly(link: Link): Promise<void> {
+    if (link.session && link.session.status !== 'I') return;
+    await this.#send(link, { text: 'BEGIN' }, () => {});
+    link.isImplicit = true;
+  }
+
+  async #commitImplicitly(link: Link, answer: (reply: Reply<Result>) => void): Promise<void> {
+    if (!link.isImplicit && !link.isClosed) return answer({ value: [] });
+    link.isImplicit = false;
+    await this.#send(link, { text: 'COMMIT' }, answer);
+  }
+
+  async #sendUncommitted(
+    link: Link,
+    query: QueryConfig,
+    answer: (reply: Reply<Result>) => void,
+  ): Promise<Uncommitted> {
+    const onConnection: QueryOnConnection = {
+      effects: this.effectsOf(query.text),
+      session: () => (link.isImplicit ? link.session : undefined),
+      send: (onReply) => this.#send(link, query, onReply),
+      commit: (onReply) => this.#commitImplicitly(link, onReply),
+    };
+    this.#uncommitted = new UncommittedQuery(onConnection, this.#admin, this.#monitor);
+    await this.#beginImplicitly(link);
+    await this.#uncommitted.send(answer);
+    return this.#uncommitted;
+  }
+
+  /** Sends a property's query, which may have to wait for a slow commit if it locks rows. */
+  async #observe(query: QueryConfig): Promise<Reply<Result>> {
+    if (!this.#uncommitted?.isOpen) return this.#observer.send(query);
+    let reply!: Promise<Reply<Result>>;
+    await this.#monitor.step(() => {
+      reply = new Promise((resolve) => this.#monitor.start(this.#observer, query, resolve));
+    });
+    await this.#uncommitted.commitIfBlocking();
+    return reply;
   }
 
   async #send(
@@ -244,6 +294,7 @@ export class PostgresServer {
     this.#links.add(link);
     session.hasState ||= this.effectsOf(query.text).has('changesSession');
     const prepared = await this.#prepare(session, query);
+    this.#hasReusedTimestamp ||= reusesTimestamp(query, this.effectsOf(query.text), this.#clockMs);
     await this.#monitor.step(() =>
       this.#monitor.start(session, prepared, (reply) => {
         if ('value' in reply) this.#checker.checkAccepted(query);
@@ -284,7 +335,9 @@ export class PostgresServer {
       if (timeout === 'lock_timeout' || timeout === 'statement_timeout') link.timeout = timeout;
       else report(timeout);
     }
-    if (link.timeout && this.#monitor.isBusy(link.session!)) report(link.timeout);
+    if (!link.timeout || !this.#monitor.isBusy(link.session!)) return;
+    // A slow commit is made as soon as a statement waits for it, so that wait takes no time.
+    if (!this.#uncommitted?.isBlocking()) report(link.timeout);
   }
 
   /** As on a real server, a statement that waits goes on although its client is gone. */
@@ -325,6 +378,16 @@ async function warnOfStoredCode(observer: Session, scheduler: Scheduler): Promis
   scheduler.warn(
     'Each call of a stored function or trigger ran without interruption, so races between its ' +
       `statements weren't tried: ${names}.`,
+  );
+}
+
+function warnOfRealClock(storedCode: StoredCode, scheduler: Scheduler): void {
+  const names = storedCode.findRealClock();
+  if (names.length === 0) return;
+  scheduler.warn(
+    `Because of allowRealTime, these definitions used the real clock: ${shorten(names.join(', '), 200)}. ` +
+      'The clients saw a simulated clock that starts in 2030, so a decision that compares the two ' +
+      "times wasn't tested. For example, a new token may have looked expired in every run.",
   );
 }
 

@@ -74,6 +74,7 @@ const atBank = (client: (bank: Remote<Bank>) => Promise<unknown>) =>
     shared: { bank: inMemory(() => new Bank()) },
     clients: { A: ({ bank }) => client(bank), B: ({ bank }) => client(bank) },
     invariants: { 'never overdrawn': ({ bank }) => bank.account().balance >= -100 },
+    sometimes: { 'both finish': (_, { unfinished }) => unfinished.length === 0 },
   });
 
 test('a client that changes its copy of a shared instance is a gap, or a warning if it goes on', async () => {

@@ -1,0 +1,100 @@
+// A write outside a transaction isn't atomic: other statements can start between the write and its
+// commit. The move `A+` separates the two, at most once in a run.
+import type { Call, Client } from './client';
+import type { Move } from './moves';
+import type { Recorder } from './recorder';
+import type { Autocommit, Uncommitted } from './resource';
+
+/** These take about as long as this many requests: BEGIN with the question, and noticing a wait. */
+const STEPS_TO_HOLD = 3;
+const STEPS_TO_WAIT = 7;
+
+export interface SlowCommitMove extends Move<Client> {
+  statement: Autocommit['statement'];
+}
+
+/** Returns the variants of the ordinary moves in which a request commits slowly. */
+export function slowCommitMoves(ordinary: Move<Client>[], clients: Client[]): SlowCommitMove[] {
+  const moves: SlowCommitMove[] = [];
+  for (const { name, cost, spends, action } of ordinary) {
+    if (spends || action.kind !== 'request' || !action.call.request.autocommit) continue;
+    const { client, call } = action;
+    if (!clients.some((each) => canActDuring(call, each))) continue;
+    const { statement } = action.call.request.autocommit;
+    moves.push({
+      name: `${name}+`,
+      cost: cost + 1,
+      action: { kind: 'write', client, call },
+      statement,
+    });
+  }
+  return moves;
+}
+
+function canActDuring(call: Call, { hasCrashed, calls, delayed, timers }: Client): boolean {
+  if (delayed.length > 0) return true;
+  return !hasCrashed && (timers.next !== undefined || calls.some((other) => other !== call));
+}
+
+/** Follows the request of a move `A+` from its write to its commit. */
+export class SlowCommit {
+  /** Nothing was committed slowly after all, so the run only repeats an ordinary one. */
+  isPointless = false;
+  /** The number of moves after which the request had written. */
+  #writtenAfter?: number;
+  /** The work that it has added to the run's moves, in the equivalent of steps. */
+  extraSteps = STEPS_TO_HOLD;
+  #uncommitted?: Uncommitted;
+  #hasReply = false;
+
+  constructor(
+    private readonly client: Client,
+    private readonly call: Call,
+    private readonly recorder?: Recorder,
+  ) {}
+
+  /** Sends the request, which may have to wait for a lock. */
+  async write(): Promise<void> {
+    const { client, call } = this;
+    call.isSent = true;
+    this.#uncommitted = await call.request.autocommit!.sendUncommitted((reply) => {
+      this.#hasReply = true;
+      this.recorder?.addUncommitted(client, call, reply);
+    });
+  }
+
+  /**
+   * Holds back the commit once the request has written. It commits as soon as another request waits
+   * for it, because otherwise several could queue up, and the server would choose their order.
+   */
+  async afterMove(moves: number): Promise<void> {
+    if (!this.#hasReply || !this.#uncommitted) return;
+    if (this.#writtenAfter === undefined) {
+      this.#writtenAfter = moves;
+      this.call.awaitsCommit = true;
+      this.isPointless = !(await this.#uncommitted.hasWritten());
+    }
+    if (!this.call.awaitsCommit) return;
+    const isAwaited = this.#uncommitted.isBlocking();
+    if (isAwaited) this.extraSteps += STEPS_TO_WAIT;
+    if (isAwaited || this.isPointless) await this.commit('');
+  }
+
+  /** Puts the commit last among the moves, and leaves it out where it would directly follow the write. */
+  worthTrying(moves: Move<Client>[], movesSoFar: number): Move<Client>[] {
+    const others = moves.filter(({ action }) => action.kind !== 'commit');
+    if (this.#writtenAfter === movesSoFar) return others;
+    return [...others, ...moves.filter((move) => !others.includes(move))];
+  }
+
+  /** @param move is empty if the commit follows from the step before */
+  commit(move: string): Promise<void> {
+    const { call } = this;
+    call.awaitsCommit = false;
+    const addReply = this.recorder?.addCommit(move, this.client, call);
+    return this.#uncommitted!.commit((reply) => {
+      call.reply = reply;
+      addReply?.(reply);
+    });
+  }
+}

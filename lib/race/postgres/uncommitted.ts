@@ -1,0 +1,98 @@
+// Runs a query in an explicit transaction that stands for its implicit one, so that it can commit
+// slowly. Only the server knows whether a query writes, so we try any query and then ask.
+import type { Autocommit, Reply, Uncommitted } from '../core/resource';
+import type { Effects, Trait } from './effects';
+import type { Monitor } from './monitor';
+import type { Result, Session } from './session';
+
+type Answer = (reply: Reply<Result>) => void;
+
+/** The error of statements such as VACUUM, which refuse to run in a transaction. */
+const NEEDS_NO_TRANSACTION = '25001';
+const MAY_WRITE: Trait[] = ['writes', 'changesSchema', 'changesSequence'];
+
+/**
+ * What the open transaction of session $1 has done, judged by its locks. A transaction gets an id
+ * when it writes. However, only some calls of `nextval` cause that, so all of them count as writes.
+ * A table that the transaction itself has created isn't in our view of pg_class yet.
+ */
+const FIND_WRITE = `
+  SELECT bool_or(locktype = 'transactionid' OR (relkind, mode) = ('S', 'RowExclusiveLock'))::text AS wrote,
+    bool_or(locktype = 'relation' AND mode <> 'AccessShareLock')::text AS tried,
+    bool_or(mode = 'AccessExclusiveLock' AND relkind IS NOT NULL)::text AS excludes
+  FROM pg_locks LEFT JOIN pg_class ON pg_class.oid = relation WHERE pid = $1`;
+
+/** One query on a client's connection. */
+export interface QueryOnConnection {
+  effects: Effects;
+  /** Returns the connection's session while the query's transaction is open. */
+  session(): Session | undefined;
+  send(answer: Answer): Promise<void>;
+  commit(answer: Answer): Promise<void>;
+}
+
+/** Queries with the same text have the same `Effects` object during a search. */
+const statements = new WeakMap<Effects, Autocommit['statement']>();
+
+/** Returns what the search has learned about the queries with these effects. */
+export function statementOf(effects: Effects): Autocommit['statement'] {
+  if (!statements.has(effects)) statements.set(effects, { onlyReads: false });
+  return statements.get(effects)!;
+}
+
+/** A query whose commit is held back. */
+export class UncommittedQuery implements Uncommitted {
+  #reply?: Reply<Result>;
+  /** The final reply, if the commit had to be made before the search asked for it. */
+  #earlyReply?: Reply<Result>;
+
+  constructor(
+    private readonly query: QueryOnConnection,
+    private readonly admin: Session,
+    private readonly monitor: Monitor,
+  ) {}
+
+  get isOpen(): boolean {
+    return this.query.session() !== undefined;
+  }
+
+  /** Sends the query, whose transaction must have begun. */
+  send(answer: Answer): Promise<void> {
+    return this.query.send((reply) => answer((this.#reply = reply)));
+  }
+
+  /** A write that readers would wait for, such as TRUNCATE, doesn't count, because it hides nothing. */
+  async hasWritten(): Promise<boolean> {
+    const session = this.query.session();
+    if (!session || 'error' in this.#reply!) return false;
+    const question = { name: 'write', text: FIND_WRITE, values: [session.pid] };
+    const [{ wrote, tried, excludes }] = await this.admin.rows<Record<string, string>>(question);
+    // A function may write only under some condition, so one call of it proves nothing.
+    const { effects } = this.query;
+    const mayWrite = tried === 'true' || MAY_WRITE.some((trait) => effects.has(trait));
+    if (wrote !== 'true' && !mayWrite) statementOf(effects).onlyReads = true;
+    return wrote === 'true' && excludes !== 'true';
+  }
+
+  /** Returns whether another statement waits for the commit. */
+  isBlocking(): boolean {
+    const session = this.query.session();
+    return session !== undefined && this.#reply !== undefined && this.monitor.isBlocking(session);
+  }
+
+  /** Commits, and answers with the query's reply, or with the error of the commit. */
+  async commit(answer: Answer): Promise<void> {
+    if (this.#earlyReply) return answer(this.#earlyReply);
+    const reply = this.#reply!;
+    if ('error' in reply && Object(reply.error).code === NEEDS_NO_TRANSACTION) {
+      await this.query.commit(() => {});
+      return this.query.send(answer);
+    }
+    return this.query.commit((commit) => answer('error' in commit ? commit : reply));
+  }
+
+  /** Commits for a property's query, because no move is made while a property waits. */
+  async commitIfBlocking(): Promise<void> {
+    if (this.isBlocking()) await this.commit((reply) => (this.#earlyReply = reply));
+  }
+}
