@@ -27,6 +27,19 @@ export function seededRandom(seed: number): () => number {
   };
 }
 
+/** Makes the owner's `clearTimeout` and `clearInterval` accept a client's timer, or its number. */
+export function simulateClearing(
+  patches: Patches,
+  owner: Record<'clearTimeout' | 'clearInterval', unknown>,
+): void {
+  for (const name of ['clearTimeout', 'clearInterval'] as const) {
+    patches.intercept(owner, name, (callReal, [id]) => {
+      running.actor?.timers?.clear(id);
+      callReal();
+    });
+  }
+}
+
 function simulateClocks(patches: Patches): void {
   patches.intercept(Date, 'now', (callReal) =>
     running.actor ? running.actor.nowMs() + (running.actor.skewMs ?? 0) : callReal(),
@@ -54,12 +67,7 @@ function simulateTimers(patches: Patches): void {
       );
     });
   }
-  for (const name of ['clearTimeout', 'clearInterval'] as const) {
-    patches.intercept(globalThis, name, (callReal, [id]) => {
-      running.actor?.timers?.clear(id);
-      callReal();
-    });
-  }
+  simulateClearing(patches, globalThis);
   patches.intercept(AbortSignal, 'timeout', (callReal, [ms]) => {
     const timers = running.actor?.timers;
     if (!timers) return callReal();

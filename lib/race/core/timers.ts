@@ -86,6 +86,23 @@ export class Timer {
     return this;
   }
 
+  /** Cancels the timer at the end of a `using` block. */
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
+  /**
+   * Node's own `clearTimeout` and `clearInterval` cancel a timer by setting this field to null. They
+   * therefore cancel this timer too, even if a library copied them before we could intercept them.
+   */
+  get _onTimeout(): (() => void) | null {
+    return this.#isClosed ? null : this.callback;
+  }
+
+  set _onTimeout(callback: (() => void) | null) {
+    if (!callback) this.close();
+  }
+
   /** Makes the timer keep its client alive. */
   ref(): this {
     this.#hasRef = true;

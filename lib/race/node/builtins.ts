@@ -1,4 +1,6 @@
 import { syncBuiltinESMExports } from 'node:module';
+import timers from 'node:timers';
+import { simulateClearing } from '../core/globals';
 import { Patches } from '../core/patches';
 import { guardSynchronousProcesses } from './guards';
 import { simulatePromiseTimers } from './time';
@@ -11,6 +13,7 @@ import { seedNodeCrypto } from './tokens';
 export function wrapBuiltins(): void {
   const patches = new Patches();
   simulatePromiseTimers(patches);
+  simulateClearing(patches, timers);
   seedNodeCrypto(patches);
   guardSynchronousProcesses(patches);
   syncBuiltinESMExports();
