@@ -1,6 +1,6 @@
 import type { Environment } from './environment';
 import { isInjected } from './faults';
-import { describeEscapeOfClient } from './escapes';
+import { describeUnknownWait } from './escapes';
 import { formatNumber, listOf } from './format';
 import { seededRandom, START_MS } from './globals';
 import type { Histories, Reaction } from './histories';
@@ -132,11 +132,15 @@ export class Client implements Actor, Mover {
     if (this.histories) this.history = this.histories.extend(this.history, event);
   }
 
-  /** Refuses a client that isn't done, although no move of the scheduler could wake it. */
-  checkWaiting(): void {
+  /**
+   * Refuses a client that isn't done, although no move of the scheduler could wake it.
+   *
+   * @param trace returns the lines that show the run so far
+   */
+  checkWaiting(trace: () => string[]): void {
     if (this.state !== 'running' || this.calls.length > 0 || this.timers.next) return;
     if (this.hasCrashed || this.waitsFor) return;
-    this.escape('waits for something that is neither a request nor a timer');
+    this.environment.refuse(describeUnknownWait(this.name, trace()));
   }
 
   /** Returns the simulated time, and adds the reading to the client's history. */
@@ -162,7 +166,7 @@ export class Client implements Actor, Mover {
    * error.
    */
   escape(what: string): Error {
-    return this.environment.refuse(describeEscapeOfClient(this.name, what));
+    return this.environment.refuse(`${this.name} ${what}`);
   }
 
   /** Adds a warning to the result. */

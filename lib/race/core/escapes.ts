@@ -31,33 +31,42 @@ export const ADVICE = {
   webCrypto: 'In a browser, race cannot wait for Web Crypto. Run this search in Node instead.',
 };
 
-/** For a client that waits for an unknown event, which may be a request that we didn't see. */
-const GENERAL_ADVICE =
-  'A client may only wait for the resources in shared, the global timers and ' +
-  'node:timers/promises. race does not support HTTP, or drivers other than ioredis and pg, and ' +
-  `it cannot withdraw a request that such a driver has queued. ${STAND_IN}`;
+/** We can't see what a promise waits for, so the message has to list the possible causes. */
+const CAUSES_OF_UNKNOWN_WAIT = [
+  'The client may be in a deadlock on locks inside its own process, or wait for another promise ' +
+    'that nobody resolves. That is a bug in the code under test.',
+  'It may wait for a lock or a promise that it shares with another client or an earlier run, ' +
+    'through a variable. Each client stands for a process, so create such objects inside the client.',
+  'It may wait for an event from outside, such as the reply to a request that a driver other than ' +
+    `ioredis and pg has queued. race cannot withdraw such a request. ${STAND_IN}`,
+];
 
 /** Completes a phrase such as 'calls fetch' with the line that is running, and with advice. */
 export function explainEscape(what: string, advice: string): string {
   return `${what}${describeCaller()}${CANNOT_SCHEDULE} ${advice}`;
 }
 
-/**
- * Returns the error message for a client's escape.
- *
- * @param what the result of `explainEscape`, or a phrase such as 'waits for something'
- */
-export function describeEscapeOfClient(name: string, what: string): string {
-  return `${name} ${withAdvice(what)}`;
-}
-
-/** Returns the error message for a shared object's escape. */
+/** Returns the error message for a shared object's escape, given the result of `explainEscape`. */
 export function describeEscapeOfObject(what: string): string {
-  return `A shared object ${withAdvice(what)}`;
+  return `A shared object ${what}`;
 }
 
-function withAdvice(what: string): string {
-  return what.includes(CANNOT_SCHEDULE) ? what : `${what}${CANNOT_SCHEDULE} ${GENERAL_ADVICE}`;
+/**
+ * Returns the error message for a client that no move of the scheduler could wake.
+ *
+ * @param trace the lines that show the ordering and its steps, if the run had any steps
+ */
+export function describeUnknownWait(name: string, trace: string[]): string {
+  return [
+    `${name} waits for something that is neither a request nor a timer${CANNOT_SCHEDULE} ` +
+      'There are three likely causes.',
+    ...CAUSES_OF_UNKNOWN_WAIT.map((cause) => `- ${cause}`),
+    trace.length > 0
+      ? 'These steps led to the wait. If the code changed an object after a step, they may show ' +
+        'its later contents, unless you pass the ordering as replay.'
+      : 'The wait began before the first step of the run.',
+    ...trace,
+  ].join('\n');
 }
 
 /** Returns ' at FILE:LINE' for the user's innermost call, and names the library that it went through. */

@@ -9,7 +9,7 @@ import { RunInspector } from './run-inspector';
 /** How a report names the commit of a query that was sent outside a transaction. */
 export const AUTOCOMMIT = '(autocommit)';
 
-/** Writes down the steps of a run. That takes time, so most runs have none. */
+/** Writes down the steps of a run. */
 export class Recorder {
   readonly steps: RaceStep[] = [];
   /** Only a run that may be shown has an inspector, because it queries the servers at each step. */
@@ -17,12 +17,30 @@ export class Recorder {
   /** The request of the current move, and its step. */
   #sending?: { call: Call; step: RaceStep };
   #move = '';
+  /** The work of describing requests and replies, if the recorder postpones it. */
+  #postponed?: (() => void)[];
 
   constructor(
     private readonly clock: RaceClock,
     mayBeShown = false,
   ) {
     if (mayBeShown) this.inspector = new RunInspector(this.steps);
+  }
+
+  /**
+   * Describing requests takes time, so most runs have a recorder that only does so in `finish`.
+   * Playing the run again wouldn't do, because a lock outside the clients would still be held.
+   */
+  static lazy(clock: RaceClock): Recorder {
+    const recorder = new Recorder(clock);
+    recorder.#postponed = [];
+    return recorder;
+  }
+
+  /** Returns the steps, with all their descriptions. */
+  finish(): RaceStep[] {
+    for (const work of this.#postponed?.splice(0) ?? []) work();
+    return this.steps;
   }
 
   /** Adds the step for a move that is about to be made. */
@@ -49,7 +67,7 @@ export class Recorder {
         const step = this.#add(action.kind, name, action.client);
         if (action.kind === 'pause') step.ms = action.ms;
         if (action.kind === 'timer') step.ms = action.timer.delayMs;
-        if (action.kind === 'reply') Object.assign(step, describe(action.call));
+        if (action.kind === 'reply') this.#fill(step, describe, action.call);
       }
     }
   }
@@ -84,13 +102,21 @@ export class Recorder {
 
   /** A reply belongs to its request's step, unless the request had to wait. */
   addReply(client: Client, call: Call): void {
-    if (this.#sending?.call === call) Object.assign(this.#sending.step, describeReply(call));
-    else if (!call.fault) Object.assign(this.#add('reply', '', client), describe(call));
+    if (this.#sending?.call === call) this.#fill(this.#sending.step, describeReply, call);
+    else if (!call.fault) this.#fill(this.#add('reply', '', client), describe, call);
   }
 
   #addRequest(move: string, client: Client, call: Call, details?: Partial<RaceStep>): void {
-    const step = Object.assign(this.#add('request', move, client), describe(call), details);
+    const step = Object.assign(this.#add('request', move, client), details);
+    this.#fill(step, describe, call);
     this.#sending = { call, step };
+  }
+
+  #fill(step: RaceStep, describer: typeof describe, call: Call): void {
+    const callSoFar = { ...call };
+    const work = (): void => void Object.assign(step, describer(callSoFar));
+    if (this.#postponed) this.#postponed.push(work);
+    else work();
   }
 
   #add(kind: RaceStep['kind'], move: string, client?: Client): RaceStep {

@@ -48,6 +48,11 @@ export function reportText(result: RaceResult): string {
   ].join('\n');
 }
 
+/** Returns the lines that show the steps of a run, for an error that has no result. */
+export function traceLines(ordering: string, steps: RaceRun['steps']): string[] {
+  return ordering ? [`Ordering ${ordering}`, ...storyOf({ steps }).flatMap(stepLines)] : [];
+}
+
 /** Returns the parts of a report: the verdicts, the run to show, and the notes below it. */
 export function reportOf(result: RaceResult): Report {
   const { counterexample, cutRun, replayed, merged, advice = [] } = result;

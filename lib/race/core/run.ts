@@ -17,7 +17,8 @@ import {
   timeOf,
   wakeTimeMs,
 } from './moves';
-import type { Recorder } from './recorder';
+import { Recorder } from './recorder';
+import { traceLines } from './report';
 import type { Reply } from './resource';
 import type { RaceFailure, RaceOutcome } from './result';
 import { SlowCommit } from './slow-commit';
@@ -59,6 +60,7 @@ export class Run implements Position<Client> {
   hasStarted = false;
 
   readonly #faults: Move<Client>[] = [];
+  readonly #recorder: Recorder;
   #views: Record<string, unknown> = {};
 
   constructor(
@@ -73,6 +75,7 @@ export class Run implements Position<Client> {
     );
     this.clients = options.isProbe ? this.declared.toReversed() : this.declared;
     this.budget = faults;
+    this.#recorder = options.recorder ?? Recorder.lazy(environment.clock);
   }
 
   get nowMs(): number {
@@ -109,7 +112,7 @@ export class Run implements Position<Client> {
 
     for (;;) {
       // An error in a callback can leave a client waiting forever. In that case, report the error.
-      if (this.hasStarted && !this.failure) for (const each of this.clients) each.checkWaiting();
+      if (this.hasStarted && !this.failure) this.#checkWaiting();
       environment.throwIfStopped();
       for (const property of invariants) {
         if (this.failure || !this.hasStarted) break;
@@ -136,6 +139,11 @@ export class Run implements Position<Client> {
     for (const client of this.clients) await client.start();
   }
 
+  #checkWaiting(): void {
+    const trace = (): string[] => traceLines(this.path.join(''), this.#recorder.finish());
+    for (const client of this.clients) client.checkWaiting(trace);
+  }
+
   #moves(): Move<Client>[] {
     const moves = movesAt<Client>(this);
     const wakeMs = moves.length === 0 ? wakeTimeMs(this) : undefined;
@@ -158,7 +166,7 @@ export class Run implements Position<Client> {
     this.current = currentAfter(move, this.current);
     // The step of a pause shows the time at which the pause begins.
     if (action.kind === 'timer') environment.nowMs = timeOf(move, environment.nowMs);
-    this.options.recorder?.addMove(move);
+    this.#recorder.addMove(move);
     await this.#perform(action);
 
     // One move can answer several requests: its own, and those that waited for a lock. If a driver
@@ -186,7 +194,7 @@ export class Run implements Position<Client> {
           : this.#lose(client, call);
       }
       case 'write':
-        this.slowCommit = new SlowCommit(action.client, action.call, this.options.recorder);
+        this.slowCommit = new SlowCommit(action.client, action.call, this.#recorder);
         return this.slowCommit.write();
       case 'commit':
         return this.slowCommit!.commit(this.path.at(-1)!);
@@ -231,7 +239,7 @@ export class Run implements Position<Client> {
       call.timer?.close();
       if (this.options.keepsHistories) call.replyId = this.#idOfReply(call, reply);
       this.environment.coverage.addReply(client.name, call.request, reply);
-      this.options.recorder?.addReply(client, call);
+      this.#recorder.addReply(client, call);
     });
   }
 
@@ -260,7 +268,7 @@ export class Run implements Position<Client> {
   async #loseRepliesForResend(client: Client, calls: Call[]): Promise<void> {
     for (const [index, call] of calls.entries()) {
       const attempt: Call = { ...call, fault: 'reply lost' };
-      this.options.recorder?.addResent(client, attempt, index === 0);
+      this.#recorder.addResent(client, attempt, index === 0);
       await this.#send(client, attempt);
       if (!attempt.reply) break; // A request that has to wait holds up the ones behind it.
     }
@@ -270,7 +278,7 @@ export class Run implements Position<Client> {
 
   #exit(client: Client, reason: string): Promise<void> {
     this.environment.warn(reason);
-    this.options.recorder?.addExit(client, reason);
+    this.#recorder.addExit(client, reason);
     return client.crash();
   }
 
