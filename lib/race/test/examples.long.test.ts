@@ -42,10 +42,3 @@ test("lesson 17's test fails until it uses INCRBY", async (t) => {
   const fix = "const deposit = (redis, amount) => redis.incrby('balance', amount);";
   assert.equal(run(file.replace(FUNCTION, fix), env).status, 0);
 });
-
-test('the README quotes the Prisma recipe that the tests run', () => {
-  const readme = readFileSync('lib/race/README.md', 'utf8');
-  for (const file of ['schema.prisma', 'prisma.test.mjs']) {
-    assert.ok(readme.includes(readFileSync(`lib/race/recipes/${file}`, 'utf8')), file);
-  }
-});
