@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { RaceError } from '../core/errors';
-import { count } from '../core/format';
 import { connectionError } from '../node/driver';
+import { describeLeftovers } from './leftovers';
 
 export type Driver = typeof import('ioredis');
 
@@ -92,7 +92,7 @@ async function claimDatabase(redis: Redis, { host }: URL): Promise<void> {
   await redis.client('SETNAME', '');
   const problem =
     searches.length === 1
-      ? `has ${count(keys, 'key')}. race needs an empty database, because every run has to start from the same keys`
-      : 'is in use by another race';
-  throw new RaceError(`${database} ${problem}. End the URL with another number, such as /9.`);
+      ? await describeLeftovers(redis, keys)
+      : 'is in use by another race. End the URL with another number, such as /9.';
+  throw new RaceError(`${database} ${problem}`);
 }
