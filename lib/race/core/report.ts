@@ -1,8 +1,16 @@
 // Describes a result in words. Terminals and notebooks show the same sentences.
+import { foldRun } from './fold';
 import { count, formatNumber, formatValue, listOf, shorten } from './format';
 import type { RaceFaults } from './faults';
 import type { RaceFailure, RaceMerged, RaceResult, RaceRun } from './result';
-import { evidenceSentences, faultSentences, type ShownRun, type StoryLine, storyOf } from './story';
+import {
+  blockedPopSentences,
+  evidenceSentences,
+  faultSentences,
+  type ShownRun,
+  type StoryLine,
+  storyOf,
+} from './story';
 import type { Settings } from './options';
 
 export interface Report {
@@ -57,12 +65,15 @@ export function traceLines(ordering: string, steps: RaceRun['steps']): string[] 
 export function reportOf(result: RaceResult): Report {
   const { counterexample, cutRun, replayed, merged, advice = [] } = result;
   if (counterexample) {
+    const { run, notes } = replayed ? { run: counterexample, notes: [] } : foldRun(counterexample);
     return {
       verdicts: [failureVerdict(counterexample.failure, result)],
-      shown: wholeRun(counterexample),
+      shown: wholeRun(run),
       notes: [
+        ...notes,
         ...faultSentences(counterexample),
         ...evidenceSentences(counterexample),
+        ...blockedPopSentences(counterexample),
         ...unfinishedNotes(result),
         ...result.gaps,
         ...advice,

@@ -165,6 +165,8 @@ export interface Snapshot {
   /** The fields, keys or tables for which the inspector can't tell whether the step wrote them. */
   maybeWritten: string[];
   locks?: HeldLock[];
+  /** The inspector is sure that the step changed no data, so a long report may leave it out. */
+  isUnchanged?: boolean;
 }
 
 export interface HeldLock {

@@ -1,3 +1,4 @@
+import { unchangingSteps } from './fold';
 import type { HeldLock, Inspector, OpenResource, Read } from './resource';
 import type { RaceEvidence, RaceLockChange, RaceOutcome, RaceStep } from './result';
 
@@ -41,6 +42,9 @@ export class RunInspector {
       const { fields, written, maybeWritten, locks = [] } = snapshot;
       const isAddressed = first.resource === resource;
       if (fields && isAddressed) first.fields = fields;
+      for (const step of snapshot.isUnchanged ? steps : []) {
+        if (step.resource === resource) unchangingSteps.add(step);
+      }
       for (const name of isAddressed ? maybeWritten : []) {
         inspected.lastWrites.set(name, { step: index, isCertain: false });
       }

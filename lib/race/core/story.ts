@@ -22,6 +22,7 @@ export interface StoryLine {
 const MAX_COLUMNS = 3;
 const MAX_COLUMN_WIDTH = 12;
 const MAX_READS = 6;
+const BLOCKING_POP = /^B([LR]POP|RPOPLPUSH|LMOVE|[LZ]MPOP|ZPOPMIN|ZPOPMAX)(?= )/;
 
 /** Returns one line of description for each step of a run. */
 export function storyOf(run: ShownRun): StoryLine[] {
@@ -74,6 +75,24 @@ export function faultSentences({ skew = {}, steps }: ShownRun): string[] {
       `In this run, ${client}'s clock is ${formatNumber(Math.abs(ms))} ms ${ms > 0 ? 'ahead' : 'behind'}.`,
   );
   return [...clocks, ...new Set(steps.flatMap(({ reason }) => reason ?? []))];
+}
+
+/** Says how to test a worker, if a client would wait forever in one of Redis's blocking pops. */
+export function blockedPopSentences({ failure, steps }: ShownRun): string[] {
+  for (const client of failure?.kind === 'stuck' ? failure.clients : []) {
+    const pop = steps.findLast(
+      (step) => step.client === client && BLOCKING_POP.test(step.request ?? ''),
+    );
+    if (!pop || pop.reply !== undefined) continue;
+    return [
+      `Client ${client} is blocked in ${pop.request!.split(' ')[0]}, and no client is left to push ` +
+        'anything. If it is a worker that is meant to loop forever, let it stop in the test, because ' +
+        'every run has to end. Give the pop a timeout that is longer than any sleep or pause in the ' +
+        'test, which costs no real time, and leave the loop when the reply is null. Also set ' +
+        "faults: { slow: 0 }, so that the timeout can't fire while a push is still on its way.",
+    ];
+  }
+  return [];
 }
 
 function markedStep(run: ShownRun): { step: number; sentence: string } | undefined {
@@ -159,6 +178,7 @@ function abbreviateUuids(text: string): string {
 function describeLock({ name, holder, change, expiresAtMs }: RaceLockChange): string {
   const lock = shorten(name, 40);
   if (expiresAtMs === undefined) {
+    if (change === 'renewed') return `${holder}'s lease no longer expires`;
     return `${holder} ${change === 'acquired' ? 'holds' : 'no longer holds'} ${lock}`;
   }
   const time = `${formatNumber(expiresAtMs)} ms`;

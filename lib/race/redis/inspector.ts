@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { START_MS } from '../core/globals';
 import type { HeldLock, Inspector, Read, ReadLog, Reply, Snapshot } from '../core/resource';
 import type { RawCommand } from './commands';
@@ -6,7 +7,7 @@ import type { RedisServer } from './server';
 
 /** Common commands that never write. Any other command may have written the keys that it names. */
 const ONLY_READS =
-  /^([MH]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|TYPE|(UN)?WATCH|(STR|[HLX])LEN|[LXZ]RANGE|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE)$/;
+  /^([MH]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|TYPE|(UN)?WATCH|(STR|[HLX])LEN|[LXZ]RANGE|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE|CLIENT)$/;
 /** Commands that write their first argument whenever they succeed, even with an unchanged value. */
 const OVERWRITES = /^(SET|P?SETEX|HM?SET)$/;
 
@@ -29,7 +30,8 @@ export class RedisInspector implements Inspector {
   /** Returns the keys that the step wrote, and the leases that are held. */
   async afterStep(client?: string): Promise<Snapshot> {
     const before = new Map([...this.#keys].filter(([, key]) => this.#isLive(key)));
-    const live = (await this.server.describeKeys()).filter((key) => this.#isLive(key));
+    const states = await this.server.describeKeys();
+    const live = (states ?? []).filter((key) => this.#isLive(key));
     const after = new Map(live.map((key) => [key.name, key]));
     this.#keys = after;
 
@@ -45,17 +47,21 @@ export class RedisInspector implements Inspector {
     const written = commands.length > 0 ? [...changed, ...overwritten] : [];
     const maybeWritten = commands.flatMap(({ command }) => command.args.map(String));
 
-    for (const name of this.#holders.keys())
-      if (!isLease(after.get(name))) this.#holders.delete(name);
-    const locks: HeldLock[] = [];
-    for (const { name, deadlineMs } of live.filter(isLease)) {
-      if (client && (written.includes(name) || !isLease(before.get(name)))) {
-        this.#holders.set(name, client);
-      }
-      const holder = this.#holders.get(name);
-      if (holder) locks.push({ name, holder, expiresAtMs: deadlineMs! - START_MS });
+    for (const name of this.#holders.keys()) {
+      const key = after.get(name);
+      // A lease that loses its expiry is held for as long as the key keeps its value.
+      if (!key || (!isLease(key) && changed.includes(name))) this.#holders.delete(name);
     }
-    return { written, maybeWritten, locks };
+    for (const { name } of live.filter(isLease)) {
+      const isNew = !isLease(before.get(name)) && !this.#holders.has(name);
+      if (client && (written.includes(name) || isNew)) this.#holders.set(name, client);
+    }
+    const locks = live.flatMap(({ name, deadlineMs }): HeldLock | [] => {
+      const holder = this.#holders.get(name);
+      return holder ? { name, holder, expiresAtMs: deadlineMs && deadlineMs - START_MS } : [];
+    });
+    const isUnchanged = states && written.length === 0 && isDeepStrictEqual(before, after);
+    return { written, maybeWritten, locks, isUnchanged };
   }
 
   /** Returns the commands that properties have sent since the last call. */

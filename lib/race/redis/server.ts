@@ -157,13 +157,13 @@ export class RedisServer {
     if (connection) await this.#expect(connection, { name: 'UNWATCH', args: [] });
   }
 
-  /** Returns the state of every key, or an empty list if the server refuses the script. */
-  async describeKeys(): Promise<KeyState[]> {
+  /** Returns the state of every key, or undefined if the server refuses the script. */
+  async describeKeys(): Promise<KeyState[] | undefined> {
     const reply = await this.#send(this.#main, DESCRIBE_KEYS);
     // If the server doesn't allow the script's commands, the report only loses some details.
     return 'value' in reply
       ? (reply.value as Buffer[]).map((json) => JSON.parse(String(json)))
-      : [];
+      : undefined;
   }
 
   /** Covers the keys, their deadlines, the script cache and the state of each session. */
