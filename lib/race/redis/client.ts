@@ -65,6 +65,8 @@ class SimulatedClient {
   #knownRecovery?: Recovery;
   /** The injected fault after which the client didn't reconnect. */
   #fatalFault?: ConnectionLost;
+  /** Unlike a real connection's name, it survives a reconnect. */
+  #connectionName: string;
 
   constructor(
     private readonly process: Process,
@@ -74,6 +76,7 @@ class SimulatedClient {
   ) {
     for (const warning of describeIgnoredOptions(options)) process.scheduler.warn(warning);
     this.#link = this.#openLink();
+    this.#connectionName = options.connectionName ?? '';
     this.redis = Object.assign(new process.driver.default({ ...options, lazyConnect: true }), {
       status: 'ready',
       sendCommand: (command: Command) => {
@@ -131,7 +134,21 @@ class SimulatedClient {
     }
     const raw = { name: command.name.toUpperCase(), args: command.args as RawCommand['args'] };
     this.process.server.scriptNames.learn(raw, definedAs);
-    return raw;
+    return raw.name === 'CLIENT' ? this.#answerNaming(raw) : raw;
+  }
+
+  /**
+   * Answers CLIENT SETNAME and GETNAME, because all clients share one real connection, whose name
+   * reserves the database. An invalid command still goes to the server, which rejects it.
+   */
+  #answerNaming(raw: RawCommand): RawCommand {
+    const [subcommand, ...rest] = raw.args.map(String);
+    if (/^GETNAME$/i.test(subcommand) && rest.length === 0) {
+      return { ...raw, reply: this.#connectionName ? Buffer.from(this.#connectionName) : null };
+    }
+    if (!/^SETNAME$/i.test(subcommand) || rest.length !== 1 || /[^!-~]/.test(rest[0])) return raw;
+    this.#connectionName = rest[0];
+    return { ...raw, reply: Buffer.from('OK') };
   }
 
   #submit(command: Command, raw: RawCommand, batch?: Batch, transaction?: Transaction): void {

@@ -10,6 +10,8 @@ export interface RawCommand {
   /** The name is in capitals, so ioredis doesn't transform arguments and replies a second time. */
   name: string;
   args: Argument[];
+  /** The reply to a command that race answers in place of the server. */
+  reply?: Buffer | null;
 }
 
 /** Returns whether a command runs a Lua script. */
@@ -25,10 +27,10 @@ export function isRejection({ name, args }: RawCommand, reply: unknown): boolean
   return reply === null && (name === 'EXEC' || (name === 'SET' && !returnsOldValue));
 }
 
-/** Returns a text that is equal for two commands only if they send the same bytes. */
-export function fingerprintOf({ name, args }: RawCommand): string {
+/** Returns a text that is equal for two commands only if they have the same bytes. */
+export function fingerprintOf({ name, args, reply }: RawCommand): string {
   const hash = createHash('sha1').update(name);
-  for (const arg of args) {
+  for (const arg of reply ? [...args, reply] : args) {
     const bytes = typeof arg === 'number' ? String(arg) : arg;
     hash.update(` ${Buffer.byteLength(bytes)} `).update(bytes);
   }

@@ -7,6 +7,7 @@ import type { Driver } from './connections';
 import { RedisInspector } from './inspector';
 import { findUnsupportedOption } from './options';
 import { RedisServer } from './server';
+import { UnscheduledRequests } from './unscheduled';
 
 /**
  * Shares a real Redis. Clients and properties each get an ioredis client. A command, a script or a
@@ -53,12 +54,20 @@ export function onRedis(
       };
 
       const log = new ReadLog((request) => request.split(' ').slice(1));
-      const view = connect(log.createSubmit()).handle;
+      const unscheduled = new UnscheduledRequests(log.createSubmit());
       return {
         async reset() {
           log.isOn = false;
+          if (unscheduled.hasPending) await unscheduled.settle();
           await server.reset();
-          if (setUp) await scheduler.observe(() => setUp(view));
+          // An earlier run's client would still believe that the server has its scripts.
+          const view = connect(unscheduled.submit).handle;
+          if (setUp) {
+            await scheduler.observe(async () => {
+              await setUp(view);
+              await unscheduled.settle();
+            });
+          }
           return view;
         },
         connect(submit, name = 'client') {

@@ -62,6 +62,9 @@ export class Translator {
   /** Returns the commands to send in place of a client's command, and how to read their replies. */
   async translate(command: RawCommand): Promise<Translation> {
     this.#check(command);
+    // PING holds the command's place among the replies of a transaction.
+    if ('reply' in command)
+      return { commands: [{ name: 'PING', args: [] }], read: () => command.reply };
     if (!this.#catalogue.knows(command)) await this.#catalogue.learn(command);
     const facts = this.#catalogue.factsOf(command);
     if (!facts) return unchanged(command);

@@ -4,6 +4,7 @@ import type { RawCommand } from './commands';
 const BLOCKS = 'blocks without being a pop from a list or a sorted set';
 const READS_CLOCK = "uses the server's own clock instead of the simulated one";
 const LEAVES_DATABASE = 'reaches into other databases';
+const MANAGES_CONNECTION = 'manages the connection';
 
 const REASONS = new Map(
   Object.entries({
@@ -16,7 +17,7 @@ const REASONS = new Map(
     'SPOP RANDOMKEY SRANDMEMBER ZRANDMEMBER HRANDFIELD VRANDMEMBER': 'has a random result',
     'SELECT MOVE SWAPDB MIGRATE FLUSHALL': LEAVES_DATABASE,
     'CONFIG DEBUG SHUTDOWN REPLICAOF SLAVEOF ACL': 'changes the server',
-    'CLIENT HELLO AUTH RESET': 'manages the connection',
+    'HELLO AUTH RESET': MANAGES_CONNECTION,
     'FUNCTION FCALL FCALL_RO': 'uses code that outlives a run',
   }).flatMap(([names, reason]) => names.split(' ').map((name) => [name, reason])),
 );
@@ -59,6 +60,7 @@ const OPTION_RULES = new Map<string, [find: FindOption, reason: string][]>([
       [optionFrom(2, ['FULL']), READS_CLOCK],
     ],
   ],
+  ['CLIENT', [[otherSubcommand('SETNAME', 'GETNAME', 'SETINFO'), MANAGES_CONNECTION]]],
   ['COPY', [[optionFrom(2, ['DB']), LEAVES_DATABASE]]],
   ['SCRIPT', [[subcommand('FLUSH'), 'changes the server']]],
 ]);
@@ -91,6 +93,10 @@ function optionFrom(start: number, options: string[], end?: RegExp): FindOption 
 
 function subcommand(...names: string[]): FindOption {
   return ([first]) => names.find((name) => name === first);
+}
+
+function otherSubcommand(...supported: string[]): FindOption {
+  return ([first]) => (supported.includes(first) ? undefined : first);
 }
 
 /** Redis forgets XADD's idempotency keys by its own clock. The options end at the entry's id. */
