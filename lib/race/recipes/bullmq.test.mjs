@@ -1,5 +1,6 @@
 // A BullMQ job runs again if its worker loses the job's lock, for example during a long pause.
 // See https://github.com/taskforcesh/bullmq/issues/439. TEST_REDIS_URL names an empty database.
+// This test needs bullmq 6.9.0 and ioredis 5.11.1. For Vitest, import `test` from 'vitest'.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -18,7 +19,7 @@ class Payments {
 const settings = (redis) => ({ connection: redis, skipVersionCheck: true });
 const addJob = (redis) => new Queue('orders', settings(redis)).add('charge', { amount: 50 });
 
-function twoWorkers(processJob) {
+function twoWorkers(processJob, signal) {
   async function work({ redis, payments }) {
     // A long drainDelay keeps an idle worker from polling, which would only add orderings.
     const options = { ...settings(redis), drainDelay: 600 };
@@ -35,18 +36,21 @@ function twoWorkers(processJob) {
     clients: { A: work, B: work },
     faults: { pauses: [30_000], slow: 0 }, // A job's lock lasts for 30 seconds.
     upTo: 1,
-    atEnd: { 'the customer pays once': ({ payments }) => payments.charges.length === 1 },
+    atEnd: { 'the customer pays at most once': ({ payments }) => payments.charges.length <= 1 },
+    // BullMQ catches a processor's errors, so a processor that always throws would otherwise pass.
+    sometimes: { 'the customer pays': ({ payments }) => payments.charges.length > 0 },
+    signal, // If the test times out, race stops and deletes its keys.
   };
 }
 
-test('a paused worker makes the customer pay twice', async () => {
-  const result = await race(twoWorkers((job, payments) => payments.charge(job.data.amount)));
+test('a paused worker makes the customer pay twice', { timeout: 60_000 }, async ({ signal }) => {
+  const charge = (job, payments) => payments.charge(job.data.amount);
+  const result = await race(twoWorkers(charge, signal));
   console.log(result);
-  assert.equal(result.counterexample?.failure.property, 'the customer pays once');
+  assert.equal(result.counterexample?.failure.property, 'the customer pays at most once');
 });
 
-test("the job's id as an idempotency key prevents the second charge", async () => {
-  console.log(
-    await assertNoRace(twoWorkers((job, payments) => payments.charge(job.data.amount, job.id))),
-  );
+test('an idempotency key prevents the second charge', { timeout: 60_000 }, async ({ signal }) => {
+  const charge = (job, payments) => payments.charge(job.data.amount, job.id);
+  console.log(await assertNoRace(twoWorkers(charge, signal)));
 });
