@@ -3,6 +3,7 @@ import { ConnectionLost } from '../core/faults';
 import type { Reply, Request, Scheduler } from '../core/resource';
 import { parseBlockingPop } from './blocking';
 import {
+  changedNothing,
   describeCommand,
   describeReply,
   fingerprintOf,
@@ -206,6 +207,7 @@ class SimulatedClient {
           ? ['MULTI', ...transaction.queued.map(describe), 'EXEC'].join('; ')
           : describe(raw),
       describeReply,
+      changedNothing: (reply) => changedNothing(raw, reply),
       isRejection: (value) => isRejection(raw, value),
     });
   }

@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { isUtf8 } from 'node:buffer';
 import { formatValue, shorten } from '../core/format';
+import type { Reply } from '../core/resource';
 
 export type Argument = string | number | Buffer;
 
@@ -12,6 +13,16 @@ export interface RawCommand {
   args: Argument[];
   /** The reply to a command that race answers in place of the server. */
   reply?: Buffer | null;
+}
+
+/** Common commands that never write. Any other command may have written the keys that it names. */
+export const ONLY_READS =
+  /^([MH]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|TYPE|(UN)?WATCH|(STR|[HLX])LEN|[LXZ]RANGE|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE|CLIENT)$/;
+const POP = /^B?([LR]POP|RPOPLPUSH|LMOVE)$/;
+
+/** Whether a command only read, or was a pop that found nothing. A script may always have written. */
+export function changedNothing({ name }: RawCommand, reply: Reply): boolean {
+  return ONLY_READS.test(name) || (POP.test(name) && 'value' in reply && reply.value === null);
 }
 
 /** Returns whether a command runs a Lua script. */

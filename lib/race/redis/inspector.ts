@@ -1,13 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { START_MS } from '../core/globals';
 import type { HeldLock, Inspector, Read, ReadLog, Reply, Snapshot } from '../core/resource';
-import type { RawCommand } from './commands';
+import { ONLY_READS, type RawCommand } from './commands';
 import type { KeyState } from './keys';
 import type { RedisServer } from './server';
 
-/** Common commands that never write. Any other command may have written the keys that it names. */
-const ONLY_READS =
-  /^([MH]?GET|HMGET|HGETALL|H?EXISTS|P?TTL|TYPE|(UN)?WATCH|(STR|[HLX])LEN|[LXZ]RANGE|[SZ]CARD|SMEMBERS|SISMEMBER|ZSCORE|CLIENT)$/;
 /** Commands that write their first argument whenever they succeed, even with an unchanged value. */
 const OVERWRITES = /^(SET|P?SETEX|HM?SET)$/;
 

@@ -128,3 +128,13 @@ test('the report of an endless worker says how to test it, and that advice works
   assert.deepEqual(counterexample?.failure, { kind: 'atEnd', property: 'both jobs count' });
   assert.ok((await search(fixed, 60, { slow: 0 })).ok);
 });
+
+test('a pass warns if the workers only ever found an empty queue', async () => {
+  const A = async ({ redis }: Handles) => (await redis.llen('q')) + Number(await redis.lpop('q'));
+  const warningsWith = async (key: string) => {
+    const shared = { redis: onRedis(server.url, (redis) => redis.lpush(key, 1)) };
+    return (await assertNoRace({ shared, clients: { A, B: A } })).warnings.join();
+  };
+  assert.match(await warningsWith('misspelt'), /^No client changed anything in any run/);
+  assert.equal(await warningsWith('q'), '');
+});
