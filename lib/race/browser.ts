@@ -23,6 +23,7 @@ export type {
   Access as RaceAccess,
   Autocommit as RaceAutocommit,
   OpenResource as RaceOpenResource,
+  Pending as RacePending,
   RaceClock,
   RaceResource,
   Reply as RaceReply,

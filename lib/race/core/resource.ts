@@ -126,10 +126,13 @@ export interface Autocommit {
   sendUncommitted(answer: (reply: Reply) => void): Promise<Uncommitted>;
 }
 
+/** A `write` may also be a lock that ends with the commit. An `exclusive` one keeps readers out. */
+export type Pending = 'nothing' | 'write' | 'exclusive';
+
 /** The open transaction of a single request. */
 export interface Uncommitted {
-  /** Asks the server whether the request has written, while still letting others read. */
-  hasWritten(): Promise<boolean>;
+  /** Asks the server what the commit would change. */
+  findPending(): Promise<Pending>;
   /** Whether another request is waiting for the commit. */
   isBlocking(): boolean;
   /** Ends the transaction, and answers with the reply that the client is to get. */

@@ -193,9 +193,11 @@ export class Run implements Position<Client> {
           ? this.#sendAndWait(client, call)
           : this.#lose(client, call);
       }
-      case 'write':
-        this.slowCommit = new SlowCommit(action.client, action.call, this.#recorder);
+      case 'write': {
+        const hasInvariants = Object.keys(this.environment.settings.invariants).length > 0;
+        this.slowCommit = new SlowCommit(action.client, action.call, this.#recorder, hasInvariants);
         return this.slowCommit.write();
+      }
       case 'commit':
         return this.slowCommit!.commit(this.path.at(-1)!);
       case 'reply':

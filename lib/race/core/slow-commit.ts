@@ -50,7 +50,8 @@ export class SlowCommit {
   constructor(
     private readonly client: Client,
     private readonly call: Call,
-    private readonly recorder?: Recorder,
+    private readonly recorder: Recorder,
+    private readonly hasInvariants: boolean,
   ) {}
 
   /** Sends the request, which may have to wait for a lock. */
@@ -59,7 +60,7 @@ export class SlowCommit {
     call.isSent = true;
     this.#uncommitted = await call.request.autocommit!.sendUncommitted((reply) => {
       this.#hasReply = true;
-      this.recorder?.addUncommitted(client, call, reply);
+      this.recorder.addUncommitted(client, call, reply);
     });
   }
 
@@ -72,7 +73,9 @@ export class SlowCommit {
     if (this.#writtenAfter === undefined) {
       this.#writtenAfter = moves;
       this.call.awaitsCommit = true;
-      this.isPointless = !(await this.#uncommitted.hasWritten());
+      const pending = await this.#uncommitted.findPending();
+      // An invariant has to be able to read after every step.
+      this.isPointless = pending === 'nothing' || (pending === 'exclusive' && this.hasInvariants);
     }
     if (!this.call.awaitsCommit) return;
     const isAwaited = this.#uncommitted.isBlocking();
@@ -91,10 +94,10 @@ export class SlowCommit {
   commit(move: string): Promise<void> {
     const { call } = this;
     call.awaitsCommit = false;
-    const addReply = this.recorder?.addCommit(move, this.client, call);
+    const addReply = this.recorder.addCommit(move, this.client, call);
     return this.#uncommitted!.commit((reply) => {
       call.reply = reply;
-      addReply?.(reply);
+      addReply(reply);
     });
   }
 }

@@ -1,6 +1,6 @@
 // Runs a query in an explicit transaction that stands for its implicit one, so that it can commit
 // slowly. Only the server knows whether a query writes, so we try any query and then ask.
-import type { Autocommit, Reply, Uncommitted } from '../core/resource';
+import type { Autocommit, Pending, Reply, Uncommitted } from '../core/resource';
 import type { Effects, Trait } from './effects';
 import type { Monitor } from './monitor';
 import type { Result, Session } from './session';
@@ -14,10 +14,13 @@ const MAY_WRITE: Trait[] = ['writes', 'changesSchema', 'changesSequence'];
 /**
  * What the open transaction of session $1 has done, judged by its locks. A transaction gets an id
  * when it writes. However, only some calls of `nextval` cause that, so all of them count as writes.
- * A table that the transaction itself has created isn't in our view of pg_class yet.
+ * A lock that keeps other writers out counts too. A table that the transaction itself has created
+ * isn't in our view of pg_class yet.
  */
 const FIND_WRITE = `
-  SELECT bool_or(locktype = 'transactionid' OR (relkind, mode) = ('S', 'RowExclusiveLock'))::text AS wrote,
+  SELECT bool_or(locktype = 'transactionid' OR (relkind, mode) = ('S', 'RowExclusiveLock')
+      OR (locktype = 'relation' AND mode !~ '^(AccessShare|Row)'))::text AS wrote,
+    bool_or(locktype = 'advisory')::text AS advisory,
     bool_or(locktype = 'relation' AND mode <> 'AccessShareLock')::text AS tried,
     bool_or(mode = 'AccessExclusiveLock' AND relkind IS NOT NULL)::text AS excludes
   FROM pg_locks LEFT JOIN pg_class ON pg_class.oid = relation WHERE pid = $1`;
@@ -61,17 +64,21 @@ export class UncommittedQuery implements Uncommitted {
     return this.query.send((reply) => answer((this.#reply = reply)));
   }
 
-  /** A write that readers would wait for, such as TRUNCATE, doesn't count, because it hides nothing. */
-  async hasWritten(): Promise<boolean> {
+  /** Asks the server which writes and locks the query's transaction has. */
+  async findPending(): Promise<Pending> {
     const session = this.query.session();
-    if (!session || 'error' in this.#reply!) return false;
+    if (!session || 'error' in this.#reply!) return 'nothing';
     const question = { name: 'write', text: FIND_WRITE, values: [session.pid] };
-    const [{ wrote, tried, excludes }] = await this.admin.rows<Record<string, string>>(question);
-    // A function may write only under some condition, so one call of it proves nothing.
+    const [row] = await this.admin.rows<Record<string, string>>(question);
     const { effects } = this.query;
-    const mayWrite = tried === 'true' || MAY_WRITE.some((trait) => effects.has(trait));
-    if (wrote !== 'true' && !mayWrite) statementOf(effects).onlyReads = true;
-    return wrote === 'true' && excludes !== 'true';
+    // The server doesn't say whether an advisory lock is the transaction's or the session's.
+    const locksItself = [...effects.events].some((event) => /^call pg_.*advisory_xact/.test(event));
+    if (row.excludes === 'true') return 'exclusive';
+    if (row.wrote === 'true' || (row.advisory === 'true' && locksItself)) return 'write';
+    // A function may write only under some condition, so one call of it proves nothing.
+    const mayWrite = locksItself || MAY_WRITE.some((trait) => effects.has(trait));
+    if (row.tried !== 'true' && !mayWrite) statementOf(effects).onlyReads = true;
+    return 'nothing';
   }
 
   /** Returns whether another statement waits for the commit. */
