@@ -8,7 +8,7 @@ export interface Branch {
   /** The preemptions and faults from the root to here. */
   cost: number;
   /** If the move is a slow commit: what the search has learned about its statement since. */
-  statement?: { onlyReads: boolean };
+  statement?: { neverWrites: boolean };
 }
 
 /** The branches that haven't been played, the cheapest first. Each stands for at least one run. */

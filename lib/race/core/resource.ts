@@ -120,8 +120,8 @@ export interface Request<Value = unknown> {
 }
 
 export interface Autocommit {
-  /** Is shared by all requests with the same text. Once `onlyReads` is set, none commits slowly. */
-  statement: { onlyReads: boolean };
+  /** Is shared by all requests with the same text. Once `neverWrites` is set, none commits slowly. */
+  statement: { neverWrites: boolean };
   /** Does what `send` does, but doesn't commit. */
   sendUncommitted(answer: (reply: Reply) => void): Promise<Uncommitted>;
 }

@@ -54,7 +54,7 @@ export class SlowCommitSearch {
 
     while (!this.#isDone) {
       const branch = this.#take();
-      if (branch?.statement?.onlyReads) continue;
+      if (branch?.statement?.neverWrites) continue;
       if (environment.steps >= lastStep) return {};
       if (!branch || environment.runs >= maxOrderings) return this.reach('maxOrderings');
       let run: Run;

@@ -10,6 +10,7 @@ import type { Effects } from './effects';
 import { readsAndWrites } from './query-checker';
 import type { Driver, Result } from './session';
 import { analyse } from './statements';
+import { noteReply } from './uncommitted';
 import { fingerprint } from '../core/fingerprint';
 
 type Answer = (reply: Reply<Result>) => void;
@@ -231,7 +232,10 @@ export function scheduledClientClass(driver: Driver): new (config: Config) => Sc
         connection: this,
         send: async (answer) =>
           this.#isCutOff(request) ? answer({ error: new ConnectionLost() }) : send(answer),
-        deliver: (reply) => this.#deliver(reply, done),
+        deliver: (reply) => {
+          noteReply(this.#owner.effectsOf(query.text), reply);
+          this.#deliver(reply, done);
+        },
         ...this.#faultsOf(() => request),
         get isLocal() {
           return connection.isLocal(query.text);

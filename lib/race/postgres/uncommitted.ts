@@ -9,6 +9,8 @@ type Answer = (reply: Reply<Result>) => void;
 
 /** The error of statements such as VACUUM, which refuse to run in a transaction. */
 const NEEDS_NO_TRANSACTION = '25001';
+/** The error of statements such as LOCK, which refuse to run outside a transaction. */
+const NEEDS_TRANSACTION = '25P01';
 const MAY_WRITE: Trait[] = ['writes', 'changesSchema', 'changesSequence'];
 
 /**
@@ -39,8 +41,17 @@ const statements = new WeakMap<Effects, Autocommit['statement']>();
 
 /** Returns what the search has learned about the queries with these effects. */
 export function statementOf(effects: Effects): Autocommit['statement'] {
-  if (!statements.has(effects)) statements.set(effects, { onlyReads: false });
+  if (!statements.has(effects)) statements.set(effects, { neverWrites: false });
   return statements.get(effects)!;
+}
+
+/** Notes a query that always fails by itself, although it would succeed in our transaction. */
+export function noteReply(effects: Effects, reply: Reply): void {
+  if (codeOf(reply) === NEEDS_TRANSACTION) statementOf(effects).neverWrites = true;
+}
+
+function codeOf(reply: Reply): unknown {
+  return 'error' in reply ? Object(reply.error).code : undefined;
 }
 
 /** A query whose commit is held back. */
@@ -77,7 +88,7 @@ export class UncommittedQuery implements Uncommitted {
     if (row.wrote === 'true' || (row.advisory === 'true' && locksItself)) return 'write';
     // A function may write only under some condition, so one call of it proves nothing.
     const mayWrite = locksItself || MAY_WRITE.some((trait) => effects.has(trait));
-    if (row.tried !== 'true' && !mayWrite) statementOf(effects).onlyReads = true;
+    if (row.tried !== 'true' && !mayWrite) statementOf(effects).neverWrites = true;
     return 'nothing';
   }
 
@@ -91,7 +102,7 @@ export class UncommittedQuery implements Uncommitted {
   async commit(answer: Answer): Promise<void> {
     if (this.#earlyReply) return answer(this.#earlyReply);
     const reply = this.#reply!;
-    if ('error' in reply && Object(reply.error).code === NEEDS_NO_TRANSACTION) {
+    if (codeOf(reply) === NEEDS_NO_TRANSACTION) {
       await this.query.commit(() => {});
       return this.query.send(answer);
     }

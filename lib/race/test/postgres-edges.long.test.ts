@@ -178,7 +178,8 @@ test("a client exits if its connection is lost and nobody listens for 'error'", 
         if (listens) client.on('error', () => {});
         try {
           await client.query('BEGIN');
-          await client.query(`${add}; COMMIT`);
+          await client.query(add);
+          await client.query('COMMIT');
           return;
         } catch {
           continue;

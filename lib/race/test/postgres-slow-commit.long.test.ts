@@ -139,6 +139,39 @@ test('a reader that follows a timestamp skips a row that commits while it sleeps
   assert.match((await race(options)).counterexample!.ordering, /^A\+T/);
 });
 
+test('a lock is held until a slow commit, unless it needs a real transaction', async () => {
+  const outcomesOf = async (A: string, B: string) => {
+    const outcomes = new Set();
+    await assertNoRace({
+      ...sharing(),
+      clients: { A: session(A), B: session(B) },
+      atEnd: { collect: (_, { returned }) => Boolean(outcomes.add(`${returned.A}|${returned.B}`)) },
+    });
+    return [...outcomes].sort();
+  };
+  const tryLock = 'SELECT pg_try_advisory_xact_lock(1)';
+  assert.deepEqual(await outcomesOf(tryLock, tryLock), ['false|true', 'true|false', 'true|true']);
+  const lock = `LOCK t NOWAIT; ${read(1)}`;
+  assert.deepEqual(await outcomesOf(lock, lock), ['0|0', '0|55P03', '55P03|0']);
+  assert.deepEqual(await outcomesOf('LOCK t', lock), ['25P01|0']);
+});
+
+test('orderings that were saved with 0.3.0 have no step for the commit of a single write', async () => {
+  const conditional = 'INSERT INTO t SELECT 3, 0 WHERE NOT EXISTS (SELECT FROM t WHERE id = 3)';
+  const clients = { A: send(add, conditional), B: send(add, read(1)) };
+  const { replayed } = await assertNoRace({ ...sharing(), clients, replay: 'ABABA' });
+  assert.deepEqual(
+    replayed!.steps.map(({ move, request, reply }) => `${move} ${request!.split(' ')[0]} ${reply}`),
+    [
+      'A UPDATE 1 row',
+      'B UPDATE 1 row',
+      'A INSERT 1 row',
+      'B SELECT { n: 2 }',
+      'A (autocommit) done',
+    ],
+  );
+});
+
 test('a commit that fails gives its error to the client', async () => {
   const take = session('INSERT INTO seat (number) VALUES (7)');
   const outcomes = new Set();
