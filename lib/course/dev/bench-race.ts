@@ -8,6 +8,7 @@ import {
   onPostgres,
   onRedis,
   race,
+  type RaceOptions,
   type RaceResource,
   type RaceResult,
 } from '../../race';
@@ -18,8 +19,8 @@ import { depositsOf } from '../../race/test/deposit';
 
 const HELP = `npm run bench -- race [--rounds N]
 
-Measures the orderings per second in memory, on Redis and on PostgreSQL, the memory of a long
-search, and the effect of merging states.
+Measures the orderings per second in memory, on Redis and on PostgreSQL, the cost of slow commits,
+the memory of a long search, and the effect of merging states.
 
   --rounds N  how many measurements each median is taken from (5)
   --memory N  only prints the memory of a search of N orderings
@@ -28,6 +29,7 @@ search, and the effect of merging states.
 /** Two clients of 8 requests have 16!/8!² orderings, and two of 5 have 10!/5!². */
 const IN_MEMORY = { requests: 8, orderings: 12_870 };
 const ON_SERVER = { requests: 5, orderings: 252 };
+const SMALL = { requests: 2, orderings: 6 };
 
 type Size = typeof IN_MEMORY;
 type Work = () => Promise<unknown>;
@@ -98,13 +100,28 @@ async function compareOnPostgres(rounds: number): Promise<void> {
   await plain.query('CREATE TABLE counter (n int)');
   const reset = 'DELETE FROM counter; INSERT INTO counter VALUES (0)';
   const update = 'UPDATE counter SET n = n + 1';
+  const searchWith = (slowCommits: RaceOptions['slowCommits'], size = ON_SERVER): Work => {
+    const options = { slowCommits, maxOrderings: Infinity };
+    return () => search(onPostgres(server.url, reset), (pool) => pool.query(update), size, options);
+  };
   await compare('PostgreSQL, UPDATE', 'the bare requests', rounds, ON_SERVER, [
-    () => search(onPostgres(server.url, reset), (pool) => pool.query(update), ON_SERVER),
+    searchWith('none'),
     () =>
       sendBare(
         () => plain.query(reset),
         () => plain.query(update),
       ),
+  ]);
+  for (const size of [SMALL, ON_SERVER]) {
+    const title = `Slow commits by default, ${size.orderings} orderings`;
+    await compare(title, 'without them', rounds, size, [
+      searchWith(undefined, size),
+      searchWith('none', size),
+    ]);
+  }
+  await compare('All slow commits', 'without them', 1, ON_SERVER, [
+    searchWith('all'),
+    searchWith('none'),
   ]);
   await plain.end();
   await server.end();
@@ -189,6 +206,7 @@ async function search<Handle>(
   resource: RaceResource<Handle>,
   request: (handle: Handle) => Promise<unknown>,
   { requests, orderings }: Size,
+  options: Pick<RaceOptions, 'slowCommits' | 'maxOrderings'> = {},
 ): Promise<void> {
   const client = (shared: { resource: Handle }): Promise<void> =>
     repeat(requests, () => request(shared.resource));
@@ -198,6 +216,7 @@ async function search<Handle>(
     maxOrderings: orderings,
     maxMs: Infinity,
     onProgress: () => {},
+    ...options,
   });
   if (result.orderings !== orderings) throw new Error(`The search ended early: ${result}`);
 }

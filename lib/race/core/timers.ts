@@ -1,3 +1,5 @@
+// These timers are our own, because a fake-timer library fires all timers that are due at once,
+// whereas a paused client's timers have to wait.
 import type { RaceClock } from './resource';
 
 export const MAX_DELAY_MS = 2 ** 31 - 1;
