@@ -212,6 +212,7 @@ function withUpTo({ completeUpTo }: RaceResult): string {
   return `with at most ${count(completeUpTo, 'preemption or fault', 'preemptions and faults')}`;
 }
 
+/** Says what the search tried, and ends with one sentence about what it didn't. */
 function faultsNote({ faults, slowCommits }: RaceResult): string {
   const injected: string[] = [];
   const others: string[] = [];
@@ -222,22 +223,23 @@ function faultsNote({ faults, slowCommits }: RaceResult): string {
     else
       injected.push(`${count(budget.length, ...names)} of ${listOf(budget.map(formatNumber))} ms`);
   }
-  const tried =
+  const sentences =
     injected.length > 0 ? [`In each run, the search injected at most ${listOf(injected)}.`] : [];
   const { orderings = 0, exhausted = true } = slowCommits ?? {};
-  const subject = (): string => (tried.length > 0 ? 'It' : 'The search');
+  const subject = (): string => (sentences.length > 0 ? 'It' : 'The search');
   if (orderings > 0) {
-    tried.push(`${subject()} also tried ${count(orderings, 'ordering')} with a slow commit.`);
+    sentences.push(`${subject()} also tried ${count(orderings, 'ordering')} with a slow commit.`);
   }
-  const untried =
-    injected.length > 0 ? others : [orderings > 0 ? 'any other faults' : 'any faults'];
-  if (!exhausted) {
-    untried.unshift(orderings > 0 ? 'the remaining orderings with a slow commit' : 'slow commits');
-  }
-  if (slowCommits) untried.unshift('races inside a statement');
-  if (untried.length === 0) return tried.join(' ');
-  const verb = slowCommits ? 'try' : 'inject';
-  return [...tried, `${subject()} did not ${verb} ${listOf(untried, 'or')}.`].join(' ');
+  const rest = orderings > 0 ? 'the remaining orderings with a slow commit' : 'slow commits';
+  const absent = injected.length > 0 ? others : [orderings > 0 ? 'any other faults' : 'any faults'];
+  const untried = [
+    ...(slowCommits
+      ? [`did not try races inside a statement${exhausted ? '' : ` or ${rest}`}`]
+      : []),
+    ...(absent.length > 0 ? [`did not inject ${listOf(absent, 'or')}`] : []),
+  ];
+  if (untried.length > 0) sentences.push(`${subject()} ${untried.join(', and ')}.`);
+  return sentences.join(' ');
 }
 
 /** Explains the violation of a property that expects every client to finish. */

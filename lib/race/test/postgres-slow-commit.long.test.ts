@@ -90,7 +90,10 @@ const RACY: Record<
 for (const [name, options] of Object.entries(RACY)) {
   test(`by default, a search finds the race in ${name}`, async () => {
     const without = await assertNoRace({ ...options(), slowCommits: 'none' });
-    assert.match(`${without}`, /did not try races inside a statement, slow commits or any faults/);
+    assert.match(
+      `${without}`,
+      /did not try races inside a statement or slow commits, and did not inject any faults/,
+    );
     for (const merge of [false, true]) {
       const { ok, counterexample, orderings, slowCommits } = await race({ ...options(), merge });
       assert.equal(ok, false);
@@ -285,7 +288,7 @@ test("'all' plays each ordering once in which something happens before the commi
     assert.deepEqual(result.slowCommits, { orderings: 4 * (10 - 6), exhausted: true });
     assert.match(
       `${result}`,
-      /also tried 16 orderings with a slow commit\. It did not try races inside a statement or any other faults\./,
+      /also tried 16 orderings with a slow commit\. It did not try races inside a statement, and did not inject any other faults\./,
     );
   }
   const bounded = (upTo: number) => assertNoRace({ ...separateRows(2), slowCommits: 'all', upTo });
@@ -306,7 +309,7 @@ test('the default search is short and repeatable, and says that it left some out
   assert.deepEqual(second.slowCommits, first.slowCommits);
   assert.match(
     `${first}`,
-    /did not try races inside a statement, the remaining orderings with a slow commit or/,
+    /did not try races inside a statement or the remaining orderings with a slow commit, and/,
   );
 });
 
