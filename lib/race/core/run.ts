@@ -115,7 +115,7 @@ export class Run implements Position<Client> {
       if (this.hasStarted && !this.failure) this.#checkWaiting();
       environment.throwIfStopped();
       for (const property of invariants) {
-        if (this.failure || !this.hasStarted) break;
+        if (this.failure || !this.hasStarted || this.slowCommit?.blocksReaders) break;
         if (await this.#holds('invariants', property)) continue;
         this.failure = { kind: 'invariant', property };
       }
@@ -193,11 +193,9 @@ export class Run implements Position<Client> {
           ? this.#sendAndWait(client, call)
           : this.#lose(client, call);
       }
-      case 'write': {
-        const hasInvariants = Object.keys(this.environment.settings.invariants).length > 0;
-        this.slowCommit = new SlowCommit(action.client, action.call, this.#recorder, hasInvariants);
+      case 'write':
+        this.slowCommit = new SlowCommit(action.client, action.call, this.#recorder);
         return this.slowCommit.write();
-      }
       case 'commit':
         return this.slowCommit!.commit(this.path.at(-1)!);
       case 'reply':

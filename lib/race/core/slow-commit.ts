@@ -46,13 +46,18 @@ export class SlowCommit {
   extraSteps = STEPS_TO_HOLD;
   #uncommitted?: Uncommitted;
   #hasReply = false;
+  #isExclusive = false;
 
   constructor(
     private readonly client: Client,
     private readonly call: Call,
     private readonly recorder: Recorder,
-    private readonly hasInvariants: boolean,
   ) {}
+
+  /** The invariants can't be evaluated until the commit, as after TRUNCATE. */
+  get blocksReaders(): boolean {
+    return this.#isExclusive && this.call.awaitsCommit === true && !this.client.hasCrashed;
+  }
 
   /** Sends the request, which may have to wait for a lock. */
   async write(): Promise<void> {
@@ -74,8 +79,8 @@ export class SlowCommit {
       this.#writtenAfter = moves;
       this.call.awaitsCommit = true;
       const pending = await this.#uncommitted.findPending();
-      // An invariant has to be able to read after every step.
-      this.isPointless = pending === 'nothing' || (pending === 'exclusive' && this.hasInvariants);
+      this.isPointless = pending === 'nothing';
+      this.#isExclusive = pending === 'exclusive';
     }
     if (!this.call.awaitsCommit) return;
     const isAwaited = this.#uncommitted.isBlocking();

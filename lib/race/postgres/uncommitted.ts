@@ -14,16 +14,13 @@ const NEEDS_TRANSACTION = '25P01';
 const MAY_WRITE: Trait[] = ['writes', 'changesSchema', 'changesSequence'];
 
 /**
- * What the open transaction of session $1 has done, judged by its locks. A transaction gets an id
- * when it writes. However, only some calls of `nextval` cause that, so all of them count as writes.
- * A lock that keeps other writers out counts too. A table that the transaction itself has created
- * isn't in our view of pg_class yet.
+ * What the open transaction of session $1 has done, judged by its locks. Every write takes a stronger
+ * lock than a read does, or a transaction id. A table that the transaction itself has created isn't
+ * in our view of pg_class yet, so nobody waits for it.
  */
 const FIND_WRITE = `
-  SELECT bool_or(locktype = 'transactionid' OR (relkind, mode) = ('S', 'RowExclusiveLock')
-      OR (locktype = 'relation' AND mode !~ '^(AccessShare|Row)'))::text AS wrote,
+  SELECT bool_or(locktype = 'transactionid' OR (locktype = 'relation' AND mode <> 'AccessShareLock'))::text AS wrote,
     bool_or(locktype = 'advisory')::text AS advisory,
-    bool_or(locktype = 'relation' AND mode <> 'AccessShareLock')::text AS tried,
     bool_or(mode = 'AccessExclusiveLock' AND relkind IS NOT NULL)::text AS excludes
   FROM pg_locks LEFT JOIN pg_class ON pg_class.oid = relation WHERE pid = $1`;
 
@@ -88,7 +85,7 @@ export class UncommittedQuery implements Uncommitted {
     if (row.wrote === 'true' || (row.advisory === 'true' && locksItself)) return 'write';
     // A function may write only under some condition, so one call of it proves nothing.
     const mayWrite = locksItself || MAY_WRITE.some((trait) => effects.has(trait));
-    if (row.tried !== 'true' && !mayWrite) statementOf(effects).neverWrites = true;
+    if (!mayWrite) statementOf(effects).neverWrites = true;
     return 'nothing';
   }
 

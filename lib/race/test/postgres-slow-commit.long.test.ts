@@ -175,6 +175,18 @@ test('orderings that were saved with 0.3.0 have no step for the commit of a sing
   );
 });
 
+test('a query that also truncates a table commits slowly under an invariant', async () => {
+  const { counterexample } = await race({
+    ...sharing("DELETE FROM plan; DELETE FROM tag; INSERT INTO tag VALUES (1, 'old')"),
+    clients: {
+      A: send("TRUNCATE plan; DELETE FROM tag WHERE post = 1; INSERT INTO tag VALUES (1, 'a')"),
+      B: send("TRUNCATE event; DELETE FROM tag WHERE post = 1; INSERT INTO tag VALUES (1, 'b')"),
+    },
+    invariants: isTrue('(SELECT count(*) FROM plan, event) + (SELECT count(*) FROM tag) <= 1'),
+  });
+  assert.equal(counterexample?.ordering, 'A+B');
+});
+
 test('a commit that fails gives its error to the client', async () => {
   const take = session('INSERT INTO seat (number) VALUES (7)');
   const outcomes = new Set();
