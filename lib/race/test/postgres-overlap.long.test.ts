@@ -41,7 +41,7 @@ async function realOutcomes(pair: Pair): Promise<{ seen: string[]; isRacy: boole
   return { seen, isRacy: without(seen, serial).length > 0 };
 }
 
-async function exploredOutcomes(pair: Pair, options = {}): Promise<string[]> {
+async function exploredOutcomes(pair: Pair, slowCommits?: 'none'): Promise<string[]> {
   const url = new URL(server.url);
   const isolation = pair.isolation.replace(' ', '\\ ');
   url.searchParams.set('options', `-c default_transaction_isolation=${isolation}`);
@@ -57,7 +57,7 @@ async function exploredOutcomes(pair: Pair, options = {}): Promise<string[]> {
         return true;
       },
     },
-    ...options,
+    slowCommits,
   });
   assert.ok(result.ok, `${result}\n${describe(pair)}`);
   return [...outcomes];
@@ -98,4 +98,14 @@ test('race explores exactly the outcomes that two overlapping queries have on a 
   t.diagnostic(`Of ${PAIRS} pairs, ${racy} had a race, and ${searched} were searched.`);
   assert.ok(mismatches.length === 0, mismatches.join('\n'));
   assert.ok(racy >= PAIRS / 10, `Only ${racy} pairs had an outcome that neither serial order has.`);
+});
+
+test("the same comparison finds outcomes that race misses with slowCommits: 'none'", async () => {
+  let missed = 0;
+  for (let seed = FIRST_SEED; missed < 3; seed += 1) {
+    assert.ok(seed < FIRST_SEED + PAIRS, `Only ${missed} pairs needed a slow commit.`);
+    const pair = createPair(seed);
+    const { seen, isRacy } = await realOutcomes(pair);
+    if (isRacy && without(seen, await exploredOutcomes(pair, 'none')).length > 0) missed += 1;
+  }
 });
