@@ -6,16 +6,42 @@ import type { Pool } from 'pg';
 import { onPostgres, race } from '..';
 import { type Database, startPostgres } from '../../real';
 import { type Name, outcomeOf, Overlapper, replyTo } from './postgres-overlapper';
-import { createPair, type Pair, RESET } from './postgres-pairs';
+import { createPair, type Pair, queryOf, RESET } from './postgres-pairs';
 
 /** To look further for a false pass, raise `PAIRS`. To repeat a failure, start at its seed. */
 const FIRST_SEED = 1;
 const PAIRS = 240;
-/** A search costs more than the real runs, so most pairs that can only run serially don't get one. */
+/** A search costs more than the real runs, so most pairs with only serial outcomes don't get one. */
 const SERIAL_PAIRS_PER_SEARCH = 8;
 
 /** Class 42 means invalid SQL, except for the codes which say that an object already exists. */
 const INVALID_SQL = /error 42(?!701|710|P07)/;
+
+/** These are reduced from pairs that the grammar generates too rarely to be among the usual seeds. */
+const RARE_PAIRS: [name: string, A: string, B: string, isolation?: string][] = [
+  [
+    'an advisory lock that is held until the commit',
+    'SELECT pg_advisory_xact_lock(1)',
+    'UPDATE child SET n = 1 WHERE id = 1 AND pg_try_advisory_xact_lock(1)',
+  ],
+  [
+    'a query that truncates one table and writes to another',
+    'TRUNCATE log; DELETE FROM child; INSERT INTO child (id) VALUES (7)',
+    'DELETE FROM child; INSERT INTO child (id) VALUES (8)',
+  ],
+  [
+    'a snapshot that is older than a TRUNCATE',
+    'TRUNCATE child; INSERT INTO child (grp) VALUES (1)',
+    'SELECT count(*) FROM child',
+    'repeatable read',
+  ],
+  [
+    'the table lock of a write that changes no row',
+    'LOCK child IN EXCLUSIVE MODE NOWAIT; SELECT 1',
+    'UPDATE child SET n = 1 WHERE false',
+  ],
+  ['LOCK outside a transaction', 'LOCK child', 'SELECT 1'],
+];
 
 let server: Database;
 let real: Overlapper;
@@ -69,11 +95,24 @@ function without(outcomes: string[], others: string[]): string[] {
 
 function describe({ seed, isolation, definitions, A, B }: Pair): string {
   return [
-    `Seed ${seed}, at ${isolation}:`,
+    `${seed === undefined ? 'A fixed pair' : `Seed ${seed}`}, at ${isolation}:`,
     ...definitions,
     `A: ${A.text} ${JSON.stringify(A.values)}`,
     `B: ${B.text} ${JSON.stringify(B.values)}`,
   ].join('\n  ');
+}
+
+/** Compares race with the real server, on the installed pair. Returns a report if they differ. */
+async function findMismatch(pair: Pair, seen: string[]): Promise<string | undefined> {
+  const explored = await exploredOutcomes(pair);
+  // race may also give both queries a commit step, although it doesn't have to.
+  let unreal = without(explored, seen);
+  if (unreal.length > 0) unreal = without(unreal, await real.outcomes(pair, 'both'));
+  const problems = [
+    ...without(seen, explored).map((outcome) => `Only the real server reached ${outcome}`),
+    ...unreal.map((outcome) => `Only race reached ${outcome}`),
+  ];
+  return problems.length > 0 ? [describe(pair), ...problems].join('\n  ') : undefined;
 }
 
 test('race explores exactly the outcomes that two overlapping queries have on a real server', async (t) => {
@@ -85,15 +124,8 @@ test('race explores exactly the outcomes that two overlapping queries have on a 
     if (isRacy) racy += 1;
     else if (seed % SERIAL_PAIRS_PER_SEARCH !== 0) continue;
     searched += 1;
-    const explored = await exploredOutcomes(pair);
-    // race may also give both queries a commit step, which it doesn't have to.
-    let unreal = without(explored, seen);
-    if (unreal.length > 0) unreal = without(unreal, await real.outcomes(pair, 'both'));
-    const problems = [
-      ...without(seen, explored).map((outcome) => `Only the real server reached ${outcome}`),
-      ...unreal.map((outcome) => `Only race reached ${outcome}`),
-    ];
-    if (problems.length > 0) mismatches.push([describe(pair), ...problems].join('\n  '));
+    const mismatch = await findMismatch(pair, seen);
+    if (mismatch) mismatches.push(mismatch);
   }
   t.diagnostic(`Of ${PAIRS} pairs, ${racy} had a race, and ${searched} were searched.`);
   assert.ok(mismatches.length === 0, mismatches.join('\n'));
@@ -109,3 +141,11 @@ test("the same comparison finds outcomes that race misses with slowCommits: 'non
     if (isRacy && without(seen, await exploredOutcomes(pair, 'none')).length > 0) missed += 1;
   }
 });
+
+for (const [name, A, B, isolation = 'read committed'] of RARE_PAIRS) {
+  test(`race agrees with the real server about ${name}`, async () => {
+    const pair: Pair = { isolation, definitions: [], A: queryOf(A), B: queryOf(B) };
+    const mismatch = await findMismatch(pair, (await realOutcomes(pair)).seen);
+    assert.ok(!mismatch, mismatch);
+  });
+}

@@ -1,6 +1,6 @@
 // Runs a pair of queries on two real connections. It uses only pg, and none of race's code.
 import { Client, DatabaseError, type Pool } from 'pg';
-import { type Pair, type Query, RESET, TABLES } from './postgres-pairs';
+import { type Pair, type Query, queryOf, RESET, TABLES } from './postgres-pairs';
 
 export type Name = 'A' | 'B';
 
@@ -127,6 +127,6 @@ async function start(client: Client, { text, values }: Query, isHeld: boolean): 
 
 /** If the commit of a single query fails, the client gets that error instead of the query's reply. */
 async function commit(client: Client, reply: string): Promise<string> {
-  const committed = await start(client, { text: 'COMMIT', values: [], mustRunAlone: false }, false);
+  const committed = await start(client, queryOf('COMMIT'), false);
   return committed.startsWith('error') ? committed : reply;
 }

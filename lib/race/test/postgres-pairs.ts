@@ -11,7 +11,7 @@ export interface Query {
 }
 
 export interface Pair {
-  seed: number;
+  seed?: number;
   /** The default isolation level of both clients. */
   isolation: string;
   /** The constraints, triggers and functions that this pair adds to `TABLES`. */
@@ -66,6 +66,14 @@ export function createPair(seed: number): Pair {
   return { seed, isolation, definitions, A, B };
 }
 
+export function queryOf(text: string, values: number[] = []): Query {
+  return {
+    text,
+    values,
+    mustRunAlone: /^(VACUUM|CREATE INDEX CONCURRENTLY|LOCK)[^;]*$/.test(text),
+  };
+}
+
 class Grammar {
   /** The parameters so far. This is undefined if the query has literals instead. */
   #values?: number[];
@@ -114,8 +122,7 @@ class Grammar {
       [3, this.#ddl],
       [1, this.#loneStatement],
     );
-    const mustRunAlone = /^(VACUUM|CREATE INDEX CONCURRENTLY|LOCK)[^;]*$/.test(text);
-    return { text, values: this.#values ?? [], mustRunAlone };
+    return queryOf(text, this.#values);
   }
 
   #oneOf(...rules: Rule[]): string {
