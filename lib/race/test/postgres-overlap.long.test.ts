@@ -102,6 +102,15 @@ function describe({ seed, isolation, definitions, A, B }: Pair): string {
   ].join('\n  ');
 }
 
+/**
+ * A commit releases its locks one by one. If a query waits for one of them and then tries an advisory
+ * lock, timing decides whether that lock is free yet, so the installed pair can't be compared.
+ */
+function dependsOnTiming(pair: Pair): boolean {
+  const sql = describe(pair);
+  return real.hasWaited && sql.includes('pg_try_advisory') && /advisory.*advisory/s.test(sql);
+}
+
 /** Compares race with the real server, on the installed pair. Returns a report if they differ. */
 async function findMismatch(pair: Pair, seen: string[]): Promise<string | undefined> {
   const explored = await exploredOutcomes(pair);
@@ -121,6 +130,7 @@ test('race explores exactly the outcomes that two overlapping queries have on a 
   for (let seed = FIRST_SEED; seed < FIRST_SEED + PAIRS; seed += 1) {
     const pair = createPair(seed);
     const { seen, isRacy } = await realOutcomes(pair);
+    if (dependsOnTiming(pair)) continue;
     if (isRacy) racy += 1;
     else if (seed % SERIAL_PAIRS_PER_SEARCH !== 0) continue;
     searched += 1;
@@ -138,7 +148,8 @@ test("the same comparison finds outcomes that race misses with slowCommits: 'non
     assert.ok(seed < FIRST_SEED + PAIRS, `Only ${missed} pairs needed a slow commit.`);
     const pair = createPair(seed);
     const { seen, isRacy } = await realOutcomes(pair);
-    if (isRacy && without(seen, await exploredOutcomes(pair, 'none')).length > 0) missed += 1;
+    if (!isRacy || dependsOnTiming(pair)) continue;
+    if (without(seen, await exploredOutcomes(pair, 'none')).length > 0) missed += 1;
   }
 });
 

@@ -43,6 +43,8 @@ export async function outcomeOf(db: Queryable, replies: Record<string, unknown>)
 
 /** Has a connection for each of the two queries, and a third that prepares and watches them. */
 export class Overlapper {
+  /** A query of the installed pair has had to wait for a lock. */
+  hasWaited = false;
   readonly #admin: Client;
   readonly #first: Client;
   readonly #second: Client;
@@ -70,6 +72,7 @@ export class Overlapper {
 
   /** Replaces the database's schema with that of a pair. */
   async install({ definitions, isolation }: Pair): Promise<void> {
+    this.hasWaited = false;
     const empty = 'DROP SCHEMA public CASCADE; CREATE SCHEMA public';
     await this.#admin.query([empty, TABLES, ...definitions].join(';'));
     for (const client of [this.#first, this.#second]) {
@@ -112,6 +115,7 @@ export class Overlapper {
     const text = `SELECT ${holder} = ANY (pg_blocking_pids(${waiter})) AS "isBlocked"`;
     for (;;) {
       const { isBlocked } = (await this.#admin.query(text)).rows[0];
+      this.hasWaited ||= isBlocked;
       if (await Promise.race([isDone, isBlocked])) return;
     }
   }
