@@ -9,9 +9,9 @@ import { type Name, outcomeOf, Overlapper, replyTo } from './postgres-overlapper
 import { createPair, type Pair, queryOf, RESET } from './postgres-pairs';
 
 /**
- * To look further for a false pass, raise `PAIRS`. To repeat a failure, start at its seed. A few
- * seeds, such as 3200, reach a limit that the manual states: race doesn't hold back a query that
- * changes no row, so it misses the error of a `LOCK … NOWAIT` that collides with such a query.
+ * To look further for a false pass, raise `PAIRS`. To repeat a failure, start at its seed. A seed
+ * may reach a limit that the manual states: race doesn't hold back a query that only reads, so it
+ * misses the error of a `LOCK … NOWAIT` that collides with such a query.
  */
 const FIRST_SEED = 1;
 const PAIRS = 240;
@@ -38,6 +38,11 @@ const RARE_PAIRS: [name: string, A: string, B: string, isolation?: string][] = [
     'TRUNCATE child; INSERT INTO child (grp) VALUES (1)',
     'SELECT count(*) FROM child',
     'repeatable read',
+  ],
+  [
+    'a table lock of a write that changes no row',
+    'UPDATE child SET n = 1 WHERE false',
+    'LOCK child NOWAIT; SELECT 1',
   ],
   ['LOCK outside a transaction', 'LOCK child', 'SELECT 1'],
 ];
