@@ -59,6 +59,11 @@ export class Environment implements Scheduler {
 
   constructor(readonly settings: Settings) {}
 
+  /** The most steps that one run may have. */
+  get maxSteps(): number {
+    return this.settings.maxSteps;
+  }
+
   /** Opens the shared resources, one after another. */
   async open(): Promise<void> {
     for (const [name, resource] of Object.entries(this.settings.shared)) {

@@ -18,6 +18,8 @@ export interface RaceClock {
 /** What a resource may ask of the search. */
 export interface Scheduler {
   clock: RaceClock;
+  /** The most steps that one run may have. */
+  readonly maxSteps?: number;
   /** Runs a resource's own code in simulated time, until its promises have nothing left to do. */
   turn(action: () => void): Promise<void>;
   /** Runs code that isn't scheduled but reads the simulated clock: a property, or a set-up. */

@@ -8,7 +8,9 @@ import { reusesTimestamp, SAME_TIMESTAMP } from './changes';
 import type { Connection } from './client';
 import { Contents } from './contents';
 import type { Effects } from './effects';
+import { guardData } from './guard';
 import { PostgresInspector } from './inspector';
+import type { Mark } from './mark';
 import { Monitor } from './monitor';
 import { loadParser } from './parser';
 import { claimDatabase, describeRealClock, rehearseScripts, type Script } from './preflight';
@@ -57,6 +59,7 @@ export class PostgresServer {
   #monitor!: Monitor;
   #contents!: Contents;
   #checker!: QueryChecker;
+  #mark?: Mark;
   #settings: Record<string, string> = {};
   readonly #sessions: Session[] = [];
   readonly #spare: Session[] = [];
@@ -95,6 +98,8 @@ export class PostgresServer {
       await explain(`Creating the schema ${sql.SCHEMA}`, createClock);
       this.#hasClock = true;
       this.#observer = await this.#openSession({ ...settings, lock_timeout: LOCK_TIMEOUT });
+      const sessions = { admin: this.#admin, observer: this.#observer };
+      this.#mark = await guardData(this.#scripts(), sessions, this.scheduler.maxSteps);
       this.#checker = new QueryChecker(this.#observer, this.scheduler);
       const storedCode = await rehearseScripts(this.#scripts(), this.#observer, this.#checker);
       const problem = !this.options.allowRealTime && describeRealClock(storedCode);
@@ -113,6 +118,7 @@ export class PostgresServer {
     for (const { name, text } of this.#scripts()) {
       await explain(name, this.#observer.rows(await this.#prepare(this.#observer, { text })));
     }
+    await this.#mark!.startRun();
     if (!this.#hasBeenReset) await this.#readStoredCode();
     this.#hasBeenReset = true;
     this.#linksOfRun = [];
@@ -121,13 +127,14 @@ export class PostgresServer {
     this.#contents.startRun();
   }
 
-  /** Closes all sessions, and drops the simulated clock if nothing depends on it. */
+  /** Closes all sessions, and drops the simulated clock and the mark unless they are needed. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const others = this.#sessions.filter((session) => session !== this.#admin);
     // Each of these may fail because the server is gone, and the rest still has to be closed.
     if (this.#hasClock) await this.#monitor.cancelAll().catch(() => {});
     await Promise.allSettled(others.map((session) => session.end()));
+    await this.#mark?.finish([this.options.schema ?? '', this.resetSql]).catch(() => {});
     if (this.#hasClock) await this.#admin.rows(sql.DROP_CLOCK).catch(() => {});
     await this.#admin?.discard().catch(() => {}); // frees the database for the next search at once
     await this.#admin?.end();
@@ -308,6 +315,7 @@ export class PostgresServer {
 
   /** Makes a query see the simulated time. */
   async #prepare(session: Session, query: QueryConfig): Promise<QueryConfig> {
+    if (this.effectsOf(query.text).has('writes')) this.#mark!.countWrite();
     await this.#setClock();
     // Within a transaction, now() remains the time at which the transaction began.
     if (session.status === 'I' && (session.nowMs ?? START_MS) !== this.#clockMs) {

@@ -3,6 +3,8 @@ import { START_MS } from '../core/globals';
 
 /** Holds the simulated clock. It stands before pg_catalog in the search path of race's sessions. */
 export const SCHEMA = 'lease_lab_race';
+/** Holds the mark, which may outlive a search. If the clock's schema did, other roles couldn't use it. */
+export const MARK_SCHEMA = `${SCHEMA}_mark`;
 
 /** The lock's keys are 'race' in ASCII. Everything is text, whatever type parsers the project has. */
 export const CLAIM_DATABASE = `
@@ -190,7 +192,7 @@ export const MAKE_DUMP = `
       nspname, relname), ',' ORDER BY nspname, relname), '') || ']::text[]::text) AS digest' END AS text
   FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
   WHERE pg_class.oid >= 16384 AND relkind IN ('r', 'm', 'S', 'f') AND relpersistence <> 't'
-    AND nspname <> '${SCHEMA}'`;
+    AND nspname NOT IN ('${SCHEMA}', '${MARK_SCHEMA}')`;
 
 export const FIND_UNIQUE_COLUMNS = `
   SELECT relname || '.' || attname AS name FROM pg_index
