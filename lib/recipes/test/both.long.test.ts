@@ -115,7 +115,7 @@ for (const {
       });
     });
 
-    test('a client whose lease has not expired holds the lock, under every kind of fault', async (t) => {
+    test('a client whose lease has not expired holds the lock, under pauses, crashes and network faults', async (t) => {
       const client = async ({ db, own }: any, who: string) => {
         if (who === 'B') await sleep(100);
         const work = async ({ token, throwIfExpired }: any) => {

@@ -9,7 +9,7 @@ const release = unpackRelease(['notebooks'], [], CURRENT_RELEASE);
  * The lock that lesson 19 used to build has moved into files, and its method `confirm` has a new
  * name. An update keeps every edited cell, but only these can still run beside the new cells.
  */
-const STILL_RUNNING: Record<string, string[] | undefined> = {
+const STILL_RUNNING_SINCE_0_3: Record<string, string[] | undefined> = {
   'notebooks/19-a-complete-lock.ipynb': [
     'ts-redis-lock',
     'ts-wait-for-lock',
@@ -20,6 +20,9 @@ const STILL_RUNNING: Record<string, string[] | undefined> = {
     'ts-postgres-lock',
   ],
 };
+
+/** The exception ends with the next release, which has the rewritten lesson. */
+const STILL_RUNNING = (CURRENT_RELEASE as string) === '3557612' ? STILL_RUNNING_SINCE_0_3 : {};
 
 /** Returns the released cells that still run after an update if the learner had edited them. */
 export const editableIds = (file: string): string[] =>
