@@ -1,4 +1,4 @@
-// A write outside a transaction isn't atomic: other statements can start between the write and its
+// A write outside a transaction takes time, so other statements can start between the write and its
 // commit. The move `A+` separates the two, at most once in a run.
 import type { Call, Client } from './client';
 import type { Move } from './moves';

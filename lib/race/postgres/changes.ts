@@ -1,7 +1,12 @@
 // Recognises runs in which a client's queries achieve less than they would on a real clock.
+import type { A_Expr, ParamRef, UpdateStmt } from 'libpg-query';
 import type { QueryConfig, QueryResult } from 'pg';
 import type { Reply } from '../core/resource';
 import type { Effects } from './effects';
+import { namesOf, walk } from './parser';
+import { analyse } from './statements';
+
+type Nodes = { A_Expr: A_Expr; ParamRef: ParamRef; UpdateStmt: UpdateStmt };
 
 /** The commands whose reply says how many rows they changed. */
 const COUNTS_CHANGES = /^(INSERT|UPDATE|DELETE|MERGE)$/;
@@ -23,19 +28,30 @@ export function changedNothing(effects: Effects, reply: Reply): boolean {
   });
 }
 
-/**
- * Whether a write has the current time twice: in a parameter, as the timestamp that the client has
- * read, and from the clock or in another parameter, as the new timestamp.
- */
+/** Whether an UPDATE requires a column to equal the current time, and writes the current time. */
 export function reusesTimestamp(
-  { values = [] }: QueryConfig,
+  { text, values = [] }: QueryConfig,
   effects: Effects,
   nowMs: number,
 ): boolean {
-  if (!effects.has('writes')) return false;
-  const times = values.filter((value: unknown) => timeOf(value) === nowMs).length;
+  if (!values.some((value: unknown) => timeOf(value) === nowMs)) return false;
+  const hasNow = (tree: object): boolean =>
+    nodesIn(tree, 'ParamRef').some(({ number }) => timeOf(values[number! - 1]) === nowMs);
+  const comparesNow = (where: object = {}): boolean =>
+    nodesIn(where, 'A_Expr').some((test) => namesOf(test.name)[0] === '=' && hasNow(test));
   const readsClock = effects.has('callsClock') || effects.hasTimeKeyword;
-  return times + Number(readsClock) >= 2;
+  return analyse(text)
+    .statements.flatMap(({ tree }) => nodesIn(tree, 'UpdateStmt'))
+    .some(
+      ({ whereClause, targetList = [] }) =>
+        comparesNow(whereClause) && (readsClock || hasNow(targetList)),
+    );
+}
+
+function nodesIn<Name extends keyof Nodes>(tree: object, wanted: Name): Nodes[Name][] {
+  const nodes: Nodes[Name][] = [];
+  walk(tree, (name, node) => name === wanted && nodes.push(node));
+  return nodes;
 }
 
 function timeOf(value: unknown): number {

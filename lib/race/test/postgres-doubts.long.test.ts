@@ -116,6 +116,9 @@ test('a failure of an optimistic lock on a timestamp names the clock as its caus
     cause,
   );
   assert.equal(await adviceFor('updated_at = now()', () => []), '');
+  const nowTwice = () => [new Date(), new Date()];
+  assert.equal(await adviceFor('updated_at = greatest($1::timestamptz, $2)', nowTwice), '');
+  assert.equal(await adviceFor('updated_at = $1 WHERE updated_at <= $2', nowTwice), '');
 });
 
 test('a query that writes and has its own COMMIT gets a warning', async () => {
