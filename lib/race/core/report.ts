@@ -171,8 +171,11 @@ function passVerdicts(result: RaceResult): Verdict[] {
 
 function shortVerdict(result: RaceResult): Verdict {
   const { orderings, completeUpTo, stoppedBy, cutRun, exhausted } = result;
-  const among =
-    completeUpTo < 0 || exhausted ? '' : `, including every ordering ${withUpTo(result)}`;
+  const { slowCommits } = result;
+  let among = completeUpTo < 0 || exhausted ? '' : `, including every ordering ${withUpTo(result)}`;
+  if (slowCommits) {
+    among = `, or in the ${count(slowCommits.orderings, 'ordering')} with a slow commit that it tried`;
+  }
   const sentences = [`It found no failure in ${count(orderings, 'ordering')}${among}.`];
   if (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings' || stoppedBy === 'maxStates') {
     sentences.push(
@@ -230,7 +233,10 @@ function faultsNote({ faults, slowCommits }: RaceResult): string {
   if (orderings > 0) {
     sentences.push(`${subject()} also tried ${count(orderings, 'ordering')} with a slow commit.`);
   }
-  const rest = orderings > 0 ? 'the remaining orderings with a slow commit' : 'slow commits';
+  const rest =
+    orderings > 0
+      ? "the remaining orderings with a slow commit (which need slowCommits: 'all')"
+      : 'slow commits';
   const absent = injected.length > 0 ? others : [orderings > 0 ? 'any other faults' : 'any faults'];
   const untried = [
     ...(slowCommits
@@ -264,6 +270,7 @@ export function adviceFor(
   { merge, isSlowByDefault }: Settings,
   stoppedBy: RaceResult['stoppedBy'],
   counterexample?: RaceRun,
+  isMergeable = true,
 ): string[] {
   const advice: string[] = [];
   const timer = counterexample?.steps.find(({ move }) => move.startsWith('T'));
@@ -278,10 +285,10 @@ export function adviceFor(
   if (write) {
     advice.push(
       `In this run, ${write.client}'s query had a slow commit. A query outside a transaction still ` +
-        'commits only after it has written, and a query that starts in between sees the old rows.',
+        'commits only after it has written, and until then, other queries see the old rows and its locks.',
     );
   }
-  if (!merge && (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings')) {
+  if (!merge && isMergeable && (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings')) {
     advice.push(
       'If the clients and properties keep no state outside the shared resources, merge: true can ' +
         'cover the same orderings in far fewer runs.',

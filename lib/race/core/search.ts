@@ -97,7 +97,10 @@ export class Search {
     const { progress, stoppedBy } = this;
     const merged = this.#merging?.work ?? this.#merged;
     const summary = coverage.summary(settings, resources.values(), progress.violations > 0);
-    const advice = [...adviceFor(settings, stoppedBy, this.#runs.counterexample), ...this.#advice];
+    const advice = [
+      ...adviceFor(settings, stoppedBy, this.#runs.counterexample, !this.#slow.outcome),
+      ...this.#advice,
+    ];
     const isWhole = this.#cutRuns === 0 && coverage.gaps.size === 0;
     const isAllAsked = isWhole && (!stoppedBy || stoppedBy === 'upTo' || stoppedBy === 'replay');
     // A single replayed run can't be expected to make every `sometimes` property true.

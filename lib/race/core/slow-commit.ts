@@ -88,9 +88,17 @@ export class SlowCommit {
     if (isAwaited || this.isPointless) await this.commit('');
   }
 
-  /** Puts the commit last among the moves, and leaves it out where it would directly follow the write. */
+  /**
+   * Returns the moves in the order in which to try them. The clients take turns, starting after the
+   * writer, so that the same client doesn't always go first. The commit comes last, and
+   * is left out where it would directly follow the write.
+   */
   worthTrying(moves: Move<Client>[], movesSoFar: number): Move<Client>[] {
-    const others = moves.filter(({ action }) => action.kind !== 'commit');
+    const isLater = ({ action }: Move<Client>): boolean =>
+      (action.client?.name ?? '') > this.client.name;
+    const others = moves
+      .filter(({ action }) => action.kind !== 'commit')
+      .sort((one, other) => Number(isLater(other)) - Number(isLater(one)));
     if (this.#writtenAfter === movesSoFar) return others;
     return [...others, ...moves.filter((move) => !others.includes(move))];
   }

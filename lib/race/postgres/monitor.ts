@@ -30,6 +30,8 @@ interface Statement {
   /** What it was blocked by when the server was last idle. */
   wait?: Wait;
   isVictim?: boolean;
+  /** Its run is over, so the error of its cancellation isn't a reply. */
+  isAbandoned?: boolean;
 }
 
 /** Follows the statements that are on the server, until each has finished or waits for a lock. */
@@ -59,7 +61,7 @@ export class Monitor {
       if (statement.isVictim && 'error' in reply) {
         Object.assign(reply.error as Error, { code: '40P01', message: 'deadlock detected' });
       }
-      answer(reply);
+      if (!statement.isAbandoned) answer(reply);
     };
     const statement: Statement = {
       done: session
@@ -92,6 +94,7 @@ export class Monitor {
 
   /** Ends what a run has left waiting. */
   async cancelAll(): Promise<void> {
+    for (const statement of this.#running.values()) statement.isAbandoned = true;
     // We cancel repeatedly, because a session that hasn't read its statement yet ignores the
     // signal.
     while (this.#running.size > 0) {

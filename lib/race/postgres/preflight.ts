@@ -96,6 +96,7 @@ export function describeRealClock(storedCode: StoredCode): string | undefined {
   return (
     `These definitions read the real clock instead of the simulated one: ${names.join(', ')}. ` +
     "Create them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +
-    'decision depends on them.'
+    'decision depends on them. The schema has to replace a definition that already exists, which ' +
+    "CREATE TABLE IF NOT EXISTS doesn't do."
   );
 }

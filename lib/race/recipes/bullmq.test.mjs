@@ -1,6 +1,8 @@
 // A BullMQ job runs again if its worker loses the job's lock, for example during a long pause.
-// See https://github.com/taskforcesh/bullmq/issues/439. TEST_REDIS_URL names an empty database.
-// This test needs bullmq 6.9.0 and ioredis 5.11.1. For Vitest, import `test` from 'vitest'.
+// See https://github.com/taskforcesh/bullmq/issues/439. The recipe is tested with these versions:
+//   npm install bullmq@6.9.0 ioredis@5.11.1
+// Set TEST_REDIS_URL to an empty Redis database, and run node --test.
+// For Vitest, import test from 'vitest' instead.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -36,6 +36,6 @@ test("the recipe's fix doesn't pass if the processor throws a TypeError on every
 test('the recipe names the versions that it is tested with', () => {
   for (const name of ['bullmq', 'ioredis']) {
     const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, 'utf8'));
-    assert.ok(recipe.split('\nimport ')[0].includes(`${name} ${version}`), name);
+    assert.ok(recipe.split('\nimport ')[0].includes(`${name}@${version}`), name);
   }
 });

@@ -132,3 +132,12 @@ test('a query that writes and has its own COMMIT gets a warning', async () => {
     /A single query writes and commits.*Send COMMIT as a query of its own/,
   );
 });
+
+test("a query that would wait forever isn't shown as cancelled", async () => {
+  const A = async ({ db }: Handles) => {
+    await (await db.connect()).query(`BEGIN; ${write(1, 1)}`);
+    await db.query(write(1, 2));
+  };
+  const result = await race({ shared: { db: onPostgres(server.url, RESET) }, clients: { A } });
+  assert.match(`${result}`, /would wait forever[^]*SET n = 2 WHERE id = 1 has to wait$/);
+});

@@ -105,6 +105,24 @@ for (const [name, options] of Object.entries(RACY)) {
   });
 }
 
+test("whether the default search finds a race doesn't depend on the clients' names", async () => {
+  const writer = send("INSERT INTO tag VALUES (2, 'audit')", 'INSERT INTO event DEFAULT VALUES');
+  for (const reader of 'ABC') {
+    const { counterexample } = await race({
+      ...sharing("DELETE FROM tag; DELETE FROM event; SELECT setval('event_id_seq', 1, false)"),
+      clients: { A: writer, B: writer, C: writer, [reader]: followEvents },
+      upTo: 1,
+      atEnd: {
+        'no row is skipped': (_, { returned }) => {
+          const { last, seen } = returned[reader] as { last: number; seen: number };
+          return last === seen;
+        },
+      },
+    });
+    assert.ok(counterexample, reader);
+  }
+});
+
 test('a counterexample shows the write, the wait and the commit', async () => {
   const text = `${await race(addresses())}`.replace(/UPDATE address.*?(\[\d]|…)/g, 'UPDATE');
   const steps = text.split('\n').filter((line) => !line.includes('↑'));
@@ -321,7 +339,7 @@ test('the default search is short and repeatable, and says that it left some out
   assert.deepEqual(second.slowCommits, first.slowCommits);
   assert.match(
     `${first}`,
-    /did not try races inside a statement or the remaining orderings with a slow commit, and/,
+    /did not try races inside a statement or the remaining orderings with a slow commit \(.*'all'\), and/,
   );
 });
 
@@ -345,6 +363,11 @@ test("a limit ends the default search with a warning, but fails 'all'", async ()
   ]);
   const all = await race({ ...limited, slowCommits: 'all' });
   assert.deepEqual([all.ok, all.stoppedBy], [false, 'maxOrderings']);
+  assert.match(
+    `${all}`,
+    /no failure in 6 orderings, or in the 2 orderings with a slow commit that it tried\./,
+  );
+  assert.doesNotMatch(`${all}`, /merge/);
 
   const tight = await assertNoRace({ ...separateRows(2), maxSteps: 4, slowCommits: 'all' });
   assert.equal(tight.slowCommits!.exhausted, true);
