@@ -40,8 +40,8 @@ export function inMemory<Target extends object>(
   return { open: async (scheduler) => new InMemory(create, scheduler) };
 }
 
-/** Comparing takes time, so after this many requests the object is assumed to have changed. */
-const MAX_COMPARISONS = 1_000;
+/** Comparing takes time, so after this many characters the object is assumed to have changed. */
+const MAX_COMPARED = 50_000;
 
 const NEEDS_NEW_OBJECT =
   'inMemory needs a function that returns a new object for each run: inMemory(() => new Account()).';
@@ -50,7 +50,7 @@ class InMemory<Target extends object> implements OpenResource<Remote<Target>, Ta
   #target!: Target;
   /** The fingerprint of the object with which the first run began. */
   #initial?: string;
-  #comparisons = 0;
+  #compared = 0;
   readonly #copies = new ChangedCopies();
 
   constructor(
@@ -107,9 +107,8 @@ class InMemory<Target extends object> implements OpenResource<Remote<Target>, Ta
   async close(): Promise<void> {}
 
   #isAsAtFirst(): boolean {
-    this.#comparisons += 1;
-    if (this.#initial === undefined || this.#comparisons > MAX_COMPARISONS) return false;
-    return this.#contents() === this.#initial;
+    this.#compared += this.#initial?.length ?? Infinity;
+    return this.#compared <= MAX_COMPARED && this.#contents() === this.#initial;
   }
 
   /** Reading the object is only for a warning, so a Proxy that throws must not end the search. */

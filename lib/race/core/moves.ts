@@ -242,7 +242,8 @@ function faultMoves<Who extends Mover>(
     }
   }
   for (const client of clients) {
-    if (!client.isAlive) continue;
+    // The server commits a write even if its client dies, so that fault comes after the commit.
+    if (!client.isAlive || client.calls.some(({ awaitsCommit }) => awaitsCommit)) continue;
     if (budget.crashes > 0) add(`${client.name}!`, 'crashes', { kind: 'crash', client });
     if (budget.disconnects > 0 && client.hasSessions) {
       add(`${client.name}#`, 'disconnects', { kind: 'disconnect', client });

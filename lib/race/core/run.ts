@@ -117,6 +117,8 @@ export class Run implements Position<Client> {
       for (const property of invariants) {
         if (this.failure || !this.hasStarted || this.slowCommit?.blocksReaders) break;
         if (await this.#holds('invariants', property)) continue;
+        // An invariant that locks rows forces a slow commit, and may have read on both sides of it.
+        if (this.slowCommit?.isHeld && (await this.#holds('invariants', property))) continue;
         this.failure = { kind: 'invariant', property };
       }
       if (this.failure && !pastFailure) return;
@@ -276,7 +278,9 @@ export class Run implements Position<Client> {
     client.note(`reconnect ${client.calls.indexOf(calls[0])}`);
   }
 
-  #exit(client: Client, reason: string): Promise<void> {
+  async #exit(client: Client, reason: string): Promise<void> {
+    if (this.slowCommit?.client === client && this.slowCommit.isHeld)
+      await this.slowCommit.commit('');
     this.environment.warn(reason);
     this.#recorder.addExit(client, reason);
     return client.crash();

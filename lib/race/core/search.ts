@@ -216,7 +216,9 @@ export class Search {
       const expected = known[run.path.length];
       if (!expected) {
         const useful = slowCommit?.worthTrying(moves, run.path.length) ?? moves;
-        const move = useful.find(({ cost }) => cost === 0);
+        const overdue =
+          this.#slow.isOverdue(run) && useful.find(({ action }) => action.kind === 'commit');
+        const move = overdue || useful.find(({ cost }) => cost === 0);
         tip = this.#branchOut(run, tip, offer, useful, move);
         // Only the commit was free, and it would directly follow its write.
         if (!move) slowCommit!.isPointless = true;
@@ -230,6 +232,7 @@ export class Search {
     if (run.path.length < known.length && !run.failure && !run.slowCommit?.isPointless) {
       throw new NotRepeatable(run, 'one run ended, and another went on');
     }
+    this.#slow.noteRun(run);
     return run;
   }
 

@@ -26,6 +26,7 @@ export class SlowCommitSearch {
   /** The result is still a pass if this search ends early. */
   isOptional = false;
   readonly #frontier: Frontier;
+  #longestOrdinaryRun = 0;
 
   /** @param ordinary has the ordinary orderings that haven't been played, as after `merge` */
   constructor(
@@ -42,6 +43,16 @@ export class SlowCommitSearch {
     this.#frontier.add(branch);
   }
 
+  /** Is told of every run that the search has played from a branch. */
+  noteRun({ path, slowCommit }: Run): void {
+    if (!slowCommit) this.#longestOrdinaryRun = Math.max(this.#longestOrdinaryRun, path.length);
+  }
+
+  /** Whether a client may be polling until the commit, which would use up the budget in one run. */
+  isOverdue({ path }: Run): boolean {
+    return this.isOptional && path.length > 2 * this.#longestOrdinaryRun;
+  }
+
   /** Plays branches until a run fails, none is left, or the budget or a limit is reached. */
   async explore(play: (branch: Branch) => Promise<Run>): Promise<SlowCommitEnding> {
     const { environment } = this;
@@ -50,12 +61,15 @@ export class SlowCommitSearch {
     if (slowCommits === 'none') return {};
     this.isOptional = slowCommits === 'simplest';
     const budget = Math.min(SHARE * (environment.steps + STEPS_TO_OPEN), MAX_STEPS);
-    const lastStep = this.isOptional ? environment.steps + budget : Infinity;
+    const lastStep = environment.steps + budget;
+    // The runs are limited too, because a reset or a client's start-up may cost far more than a step.
+    const lastRun = environment.runs * (1 + SHARE);
 
     while (!this.#isDone) {
       const branch = this.#take();
       if (branch?.statement?.neverWrites) continue;
-      if (environment.steps >= lastStep) return {};
+      if (this.isOptional && (environment.steps >= lastStep || environment.runs >= lastRun))
+        return {};
       if (!branch || environment.runs >= maxOrderings) return this.reach('maxOrderings');
       let run: Run;
       try {

@@ -49,14 +49,19 @@ export class SlowCommit {
   #isExclusive = false;
 
   constructor(
-    private readonly client: Client,
+    readonly client: Client,
     private readonly call: Call,
     private readonly recorder: Recorder,
   ) {}
 
+  /** The request has written, and the search hasn't made its commit yet. */
+  get isHeld(): boolean {
+    return this.call.awaitsCommit === true;
+  }
+
   /** The invariants can't be evaluated until the commit, as after TRUNCATE. */
   get blocksReaders(): boolean {
-    return this.#isExclusive && this.call.awaitsCommit === true && !this.client.hasCrashed;
+    return this.#isExclusive && this.isHeld;
   }
 
   /** Sends the request, which may have to wait for a lock. */
@@ -82,7 +87,7 @@ export class SlowCommit {
       this.isPointless = pending === 'nothing';
       this.#isExclusive = pending === 'exclusive';
     }
-    if (!this.call.awaitsCommit) return;
+    if (!this.isHeld) return;
     const isAwaited = this.#uncommitted.isBlocking();
     if (isAwaited) this.extraSteps += STEPS_TO_WAIT;
     if (isAwaited || this.isPointless) await this.commit('');

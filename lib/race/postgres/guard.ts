@@ -56,7 +56,12 @@ async function findLost(tables: Table[], scripts: Script[], session: Session) {
   try {
     await session.rows('BEGIN ISOLATION LEVEL READ COMMITTED');
     const texts = scripts.map(({ text }) => text);
-    const obstacle = await runTrial(texts, session);
+    const guarded = tables.filter(({ writes }) => writes.length > TRANSACTIONS_OF_SCRIPTS);
+    const obstacle = await runTrial(
+      texts,
+      guarded.map(({ name }) => name),
+      session,
+    );
     await session.rows('RESET SESSION AUTHORIZATION; RESET ROLE');
     const after = await survey(session, tables);
     const lost = tables.flatMap((table): Table | [] => {

@@ -22,7 +22,8 @@ export class Mark {
   #earlier: Range[] = [];
   #firstId = 0;
   #writesOfRun = 0;
-  #unsavedWrites = Infinity;
+  #unsavedWrites = 0;
+  #isSaveDue = false;
 
   constructor(
     private readonly admin: Session,
@@ -43,6 +44,8 @@ export class Mark {
 
   /** Begins this search's range, which absorbs earlier ranges if no other rows lie in between. */
   begin({ tables, isComplete, nextId }: Survey): void {
+    // Otherwise, the table isn't created until the search has written enough to need it.
+    this.#isSaveDue = this.maxSteps > SHORT_RUN || this.#earlier.length > 0;
     const foreign = transactionsOf(tables).filter((id) => !this.covers(id));
     const newest = isComplete ? foreign.reduce((max, id) => Math.max(max, id), 0) : nextId;
     this.#firstId = Math.min(nextId, this.#earlier.find(([id]) => id > newest)?.[0] ?? nextId);
@@ -64,7 +67,8 @@ export class Mark {
   async startRun(): Promise<void> {
     this.#unsavedWrites += this.#writesOfRun + 1;
     this.#writesOfRun = 0;
-    if (this.#unsavedWrites < WRITES_PER_SAVE) return;
+    if (this.#unsavedWrites < WRITES_PER_SAVE && !this.#isSaveDue) return;
+    this.#isSaveDue = false;
     this.#unsavedWrites = 0;
     await this.#save(WRITES_PER_SAVE + Math.min(Math.max(0, this.maxSteps - SHORT_RUN), 2 ** 30));
   }

@@ -1,4 +1,5 @@
 // Finds out which transactions wrote the rows of a database. Each row records that in its xmin.
+import chunk from 'lodash/chunk';
 import type { Session } from './session';
 import { MARK_SCHEMA } from './sql';
 
@@ -6,8 +7,12 @@ import { MARK_SCHEMA } from './sql';
 export const LIMIT_WAITS = 'SET LOCAL lock_timeout = 100';
 
 /** If the tables are larger than this together, a sample of their pages is read. */
-const MAX_PAGES = 2_000;
+const MAX_PAGES = 500;
 const MIN_PAGES_PER_TABLE = 20;
+/** A query locks its tables and their indexes, and the server has room for only so many locks. */
+const TABLES_PER_QUERY = 100;
+
+const FIND_NEXT_ID = 'SELECT txid_snapshot_xmax(txid_current_snapshot())::text AS next';
 
 const FIND_TABLES = `
   SELECT oid::text, oid::regclass::text AS name, CASE
@@ -48,15 +53,14 @@ export async function survey(session: Session, earlier?: Table[]): Promise<Surve
     const sample = earlier ? earlier.find((table) => table.oid === oid)?.sample : maxPages / +pages;
     return sample && Number(pages) > 0 ? { oid, name, sample: Math.min(1, sample) } : [];
   });
-  const queries = tables.map(
-    ({ name, sample }) => `ARRAY(SELECT json_build_array(xmin::text::bigint, count(*))
-      FROM ONLY ${name} TABLESAMPLE SYSTEM (${100 * sample}) REPEATABLE (0) GROUP BY xmin::text)`,
-  );
-  const [{ json, next }] = await session.rows<Record<string, string>>(
-    `${LIMIT_WAITS}; SET LOCAL jit = off; SELECT txid_snapshot_xmax(txid_current_snapshot())::text AS next,
-      to_json(ARRAY[${queries.map((query) => `to_json(${query})`).join()}]::json[])::text AS json`,
-  );
-  const [found, nextId]: [Table['writes'][], number] = [JSON.parse(json), Number(next)];
+  const found: Table['writes'][] = [];
+  for (const batch of chunk(tables, TABLES_PER_QUERY)) {
+    const read = (): Promise<Table['writes'][]> => readWrites(batch, session);
+    // In a transaction, only a rollback releases the locks on these tables.
+    found.push(...(await (session.status === 'I' ? read() : session.rehearse(read))));
+  }
+  const [{ next }] = await session.rows<{ next: string }>(FIND_NEXT_ID);
+  const nextId = Number(next);
   return {
     tables: tables.map((table, index) => ({
       ...table,
@@ -66,6 +70,20 @@ export async function survey(session: Session, earlier?: Table[]): Promise<Surve
     isComplete: all.every(({ pages }) => Number(pages) >= 0),
     nextId,
   };
+}
+
+async function readWrites(
+  tables: Omit<Table, 'writes'>[],
+  session: Session,
+): Promise<Table['writes'][]> {
+  const queries = tables.map(
+    ({ name, sample }) => `to_json(ARRAY(SELECT json_build_array(xmin::text::bigint, count(*))
+      FROM ONLY ${name} TABLESAMPLE SYSTEM (${100 * sample}) REPEATABLE (0) GROUP BY xmin::text))`,
+  );
+  const [{ json }] = await session.rows<{ json: string }>(
+    `${LIMIT_WAITS}; SET LOCAL jit = off; SELECT to_json(ARRAY[${queries.join()}])::text AS json`,
+  );
+  return JSON.parse(json);
 }
 
 /** An xmin has only the low 32 bits of an id, so this returns the latest id that ends in them. */

@@ -9,6 +9,7 @@ import { StoredCode } from './stored-code';
 import { LIMIT_WAITS } from './survey';
 
 export const WAITS = "waits for another session's lock";
+const FAILS = 'fails in a rehearsal';
 const REASONS: Record<string, string> = {
   '55P03': WAITS,
   '57014': 'takes more than two seconds',
@@ -36,8 +37,16 @@ export interface Obstacle {
   reason: string;
 }
 
-/** Runs the statements up to the first obstacle. The session must be in a transaction. */
-export async function runTrial(texts: string[], session: Session): Promise<Obstacle | undefined> {
+/**
+ * Runs the statements up to the first obstacle. The session must be in a transaction.
+ *
+ * @param guarded the names of the tables that seem to hold somebody's data
+ */
+export async function runTrial(
+  texts: string[],
+  guarded: string[],
+  session: Session,
+): Promise<Obstacle | undefined> {
   const copies = await session.rows<{ copy: string }>(COPY_SEQUENCES);
   const copyFailure = await attempt(copies.map(({ copy }) => copy).join(';'), session);
   let storedCode: StoredCode | undefined;
@@ -60,10 +69,18 @@ export async function runTrial(texts: string[], session: Session): Promise<Obsta
     } else if (copyFailure && /\bsetval\b/i.test(code)) {
       reason = copyFailure === WAITS ? WAITS : "may call setval on another role's sequence";
     } else reason = await attempt(simulatedText, session);
-    if (reason && mayDestroy) return { statement: statement.text.trim(), reason };
+    // Some statements fail only because the scripts share one transaction here.
+    const isHarmless = reason?.startsWith(FAILS) && !mayReach(code, guarded);
+    if (reason && mayDestroy && !isHarmless) return { statement: statement.text.trim(), reason };
     if (effects.has('changesSchema')) storedCode = undefined;
   }
   return undefined;
+}
+
+function mayReach(code: string, tables: string[]): boolean {
+  const namesTable = (table: string): boolean =>
+    code.toLowerCase().includes(table.split('.').at(-1)!.toLowerCase());
+  return /\b(cascade|execute)\b/i.test(code) || tables.some(namesTable);
 }
 
 /** Returns the code without the strings of a plain statement, which are only data. */
@@ -80,5 +97,5 @@ async function attempt(text: string, session: Session): Promise<string | undefin
   const error = 'error' in reply ? (reply.error as DatabaseError) : undefined;
   const end = error ? 'ROLLBACK TO part; RELEASE part' : 'RELEASE part';
   await session.rows(`${end}; ${LIMIT_WAITS}; SET LOCAL statement_timeout = 0`);
-  return error && (REASONS[error.code!] ?? `fails in a rehearsal (${error.message})`);
+  return error && (REASONS[error.code!] ?? `${FAILS} (${error.message})`);
 }

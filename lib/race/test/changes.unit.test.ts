@@ -38,3 +38,16 @@ test("there is no warning for an object that can't be read, a replay, or an outc
   assert.equal(await warningsOf(() => new Queue(), { replay: 'AB' }), '');
   assert.equal(await warningsOf(() => new Queue(), { sometimes: { idle: () => true } }), '');
 });
+
+test("a large object isn't read again after every request", async () => {
+  let reads = 0;
+  const jobs = new Proxy(Array(10_000).fill('mail'), {
+    ownKeys: (all) => ((reads += 1), Reflect.ownKeys(all)),
+  });
+  class Catalogue {
+    jobs = jobs;
+    take() {}
+  }
+  await warningsOf(() => new Catalogue());
+  assert.equal(reads, 1);
+});

@@ -1,10 +1,12 @@
 // A database that holds somebody's data is refused, and the leftovers of a search are not.
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
+import pg from 'pg';
 import { onPostgres, race } from '..';
 import { type Database, startPostgres } from '../../real';
 import { openDatabase } from '../../real/servers/postgres';
-import { fullIdOf } from '../postgres/survey';
+import { Session } from '../postgres/session';
+import { fullIdOf, survey } from '../postgres/survey';
 import { type Handles, session } from './transaction';
 
 let server: Database;
@@ -120,7 +122,7 @@ test("a statement that can't be rehearsed is refused if it could destroy rows", 
   for (const [reset, reason] of [
     [block("COMMIT; EXECUTE 'TRUNC' || 'ATE account'"), /" commits, so/],
     ["SELECT dblink_exec('TRUNCATE account')", /" acts outside its transaction/],
-    ['DELETE FROM acount', /fails in a rehearsal \(relation "acount" does not exist\)/],
+    ['DELETE FROM account WHERE m', /fails in a rehearsal \(column "m" does not exist\)/],
   ] as const) {
     await assert.rejects(search(db, reset), reason);
   }
@@ -229,6 +231,22 @@ test('rows that the scripts leave alone are accepted, and the trial leaves no tr
   await assertAccepted(db, reset, schema, { atEnd });
 });
 
+test("a statement that fails only in the trial is accepted if it doesn't name the data", async (t) => {
+  const db = await inUse(t, "CREATE TYPE mood AS ENUM ('old'); ALTER TABLE scratch ADD mood mood");
+  await assertAccepted(db, "UPDATE scratch SET mood = 'new'", "ALTER TYPE mood ADD VALUE 'new'");
+});
+
+test('a survey locks only some of the tables at a time', async (t) => {
+  const addTable = "EXECUTE format('CREATE TABLE t%s AS SELECT 1', i)";
+  const db = await create(t, block(`FOR i IN 1..250 LOOP ${addTable}; END LOOP`));
+  const own = await new Session(pg, new URL(db.url), {}).open();
+  t.after(() => own.end());
+  await own.rows('BEGIN');
+  assert.equal((await survey(own)).tables.length, 251);
+  const locks = 'SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND relation >= 16384';
+  assert.ok((await own.rows(locks)).length <= 100);
+});
+
 test('a reset may replace its own 5,000 rows next to rows that it leaves alone', async (t) => {
   const fill = 'INSERT INTO account (n) SELECT 0 FROM generate_series(1, 5000)';
   await assertAccepted(await inUse(t, fill), `DELETE FROM account WHERE n = 0; ${fill}`);
@@ -262,7 +280,10 @@ test('without a mark, the limit is 10 more than maxSteps, and at least 210', asy
 test('an ordinary search leaves nothing behind', async (t) => {
   const db = await create(t);
   const reset = `BEGIN; ${EMPTY}; ${OPEN_ACCOUNT}; COMMIT; ${SCRATCH}`;
-  await assertAccepted(db, reset, 'INSERT INTO log DEFAULT VALUES', GROWS);
+  const hasNoMark = async ({ db: pool }: Handles) =>
+    (await pool.query("SELECT FROM pg_tables WHERE schemaname ^@ 'lease_lab'")).rowCount === 0;
+  const options = { ...GROWS, atEnd: { hasNoMark } };
+  await assertAccepted(db, reset, 'INSERT INTO log DEFAULT VALUES', options);
   assert.equal(await hasSchema(db), false);
 });
 

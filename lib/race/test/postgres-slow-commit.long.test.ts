@@ -285,6 +285,7 @@ test('other faults can happen during a slow commit', async () => {
   ]) {
     const client = async ({ db }: Handles) => {
       db.on('error', () => {});
+      if (faults.disconnects) await db.query(read(2));
       await db.query(add);
     };
     const result = await assertNoRace({
@@ -299,6 +300,50 @@ test('other faults can happen during a slow commit', async () => {
     });
     assert.ok(result.slowCommits!.orderings > 2, JSON.stringify(faults));
   }
+});
+
+test("a write whose client has died during its slow commit isn't lost", async () => {
+  const listening = (handles: Handles) => {
+    handles.db.on('error', () => {});
+    return send(add)(handles);
+  };
+  // Without a listener, losing the second connection ends the process.
+  const exiting = async (handles: Handles) => {
+    const other = await handles.db.connect();
+    await Promise.all([handles.db.query(add), other.query('SELECT 1')]);
+  };
+  const cases = [
+    { A: listening, faults: { crashes: 1 } },
+    { A: listening, faults: { disconnects: 1 } },
+    { A: exiting, faults: { lost: 1 } },
+  ];
+  for (const { A, faults } of cases) {
+    const B = ({ db }: Handles) =>
+      db
+        .on('error', () => {})
+        .query(`${read(1)} FOR UPDATE SKIP LOCKED`)
+        .then(({ rowCount }) => rowCount);
+    await assertNoRace({
+      ...sharing(),
+      clients: { A, B },
+      faults,
+      slowCommits: 'all',
+      atEnd: {
+        'a skipped row was written': async (shared, { returned }) =>
+          returned.B !== 0 || (await table(shared)) === '1,0',
+      },
+    });
+  }
+});
+
+test('an invariant that reads twice and locks rows sees one state', async () => {
+  const isStable = async ({ db }: Handles) =>
+    (await db.query(read(1))).rows[0].n === (await db.query(`${read(1)} FOR SHARE`)).rows[0].n;
+  await assertNoRace({
+    ...sharing(),
+    clients: { A: send(add), B: send(add) },
+    invariants: { isStable },
+  });
 });
 
 const separateRows = (writes: number) => ({
@@ -385,12 +430,34 @@ const ifLocked = (react: (handles: Handles) => Promise<unknown>) => ({
   },
 });
 
-test('an endless run, a gap or maxMs in the default search leaves the pass', async () => {
-  const spin = async ({ db }: Handles) => {
-    while ((await db.query(`${read(1)} FOR UPDATE SKIP LOCKED`)).rowCount === 0);
+const spin = async ({ db }: Handles) => {
+  while ((await db.query(`${read(1)} FOR UPDATE SKIP LOCKED`)).rowCount === 0);
+};
+
+test('a client that polls until the commit gets it soon in the default search', async () => {
+  const { slowCommits, warnings } = await assertNoRace(ifLocked(spin));
+  assert.deepEqual(
+    [slowCommits!.orderings > 0, slowCommits!.exhausted, warnings],
+    [true, false, []],
+  );
+});
+
+test('the default search plays fewer runs than the first, in case the reset is slow', async () => {
+  let runs = 0;
+  const { clients, shared } = separateRows(2);
+  const options = {
+    shared,
+    clients: { ...clients, A: (handles: Handles) => ((runs += 1), clients.A(handles)) },
   };
+  await race({ ...options, slowCommits: 'none' });
+  const ordinary = runs;
+  await race(options);
+  assert.ok(runs - 2 * ordinary < ordinary, `${runs} and ${ordinary}`);
+});
+
+test('an endless run, a gap or maxMs in the default search leaves the pass', async () => {
   const cases: [object, RegExp][] = [
-    [{ ...ifLocked(spin), maxSteps: 6 }, /ended early\. It reached maxSteps/],
+    [{ ...ifLocked(spin), maxSteps: 3 }, /ended early\. It reached maxSteps/],
     [ifLocked(send('BEGIN', 'COMMIT')), /ended early\. pool\.query began a transaction/],
   ];
   for (const [options, warning] of cases) {
