@@ -216,11 +216,9 @@ export class Search {
       const expected = known[run.path.length];
       if (!expected) {
         const useful = slowCommit?.worthTrying(moves, run.path.length) ?? moves;
-        const overdue =
-          this.#slow.isOverdue(run) && useful.find(({ action }) => action.kind === 'commit');
-        const move = overdue || useful.find(({ cost }) => cost === 0);
+        const move = slowCommit ? this.#slow.pick(useful, run, tip) : freeMove(moves);
         tip = this.#branchOut(run, tip, offer, useful, move);
-        // Only the commit was free, and it would directly follow its write.
+        // Nothing but the commit is possible, and it would directly follow its write.
         if (!move) slowCommit!.isPointless = true;
         return move ?? freeMove(moves);
       }

@@ -1,8 +1,11 @@
 // The second search, which plays orderings with a slow commit once the ordinary ones have passed.
-// Trying them all takes about ten times as long, so by default it only plays the simplest.
+// Trying them all takes many times as long, so by default it only plays the simplest.
+import minBy from 'lodash/minBy';
+import type { Client } from './client';
 import type { Environment } from './environment';
 import { NotRepeatable } from './errors';
 import { type Branch, Frontier } from './frontier';
+import type { Move } from './moves';
 import type { RaceResult, RaceSlowCommits } from './result';
 import type { Run } from './run';
 
@@ -48,9 +51,16 @@ export class SlowCommitSearch {
     if (!slowCommit) this.#longestOrdinaryRun = Math.max(this.#longestOrdinaryRun, path.length);
   }
 
-  /** Whether a client may be polling until the commit, which would use up the budget in one run. */
-  isOverdue({ path }: Run): boolean {
-    return this.isOptional && path.length > 2 * this.#longestOrdinaryRun;
+  /**
+   * Returns the move with which a run goes on after a slow commit's write. No move may be free, as
+   * when all the other clients sleep.
+   */
+  pick(moves: Move<Client>[], { path }: Run, { cost }: Branch): Move<Client> | undefined {
+    const allowed = moves.filter((move) => cost + move.cost <= this.environment.settings.upTo);
+    // A client that polls until the commit would use up the budget in one run.
+    const isOverdue = this.isOptional && path.length > 2 * this.#longestOrdinaryRun;
+    const commit = allowed.find(({ action }) => isOverdue && action.kind === 'commit');
+    return commit ?? minBy(allowed, 'cost');
   }
 
   /** Plays branches until a run fails, none is left, or the budget or a limit is reached. */
