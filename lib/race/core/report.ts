@@ -284,8 +284,8 @@ export function adviceFor(
   const write = counterexample?.steps.find(({ move }) => move.endsWith('+'));
   if (write) {
     advice.push(
-      `In this run, ${write.client}'s query had a slow commit. A query outside a transaction still ` +
-        'commits only after it has written, and until then, other queries see the old rows and its locks.',
+      `In this run, ${write.client}'s query had a slow commit. Even outside a transaction, other ` +
+        'queries can run between a write and its commit. They see the old rows, which are still locked.',
     );
   }
   if (!merge && isMergeable && (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings')) {

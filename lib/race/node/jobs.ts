@@ -1,3 +1,5 @@
+// Follows the jobs that a client has left to Node. It doesn't notice `WebAssembly.compile` or
+// `Atomics.waitAsync`, if the client leaves them running.
 import {
   type AsyncHook,
   AsyncResource,

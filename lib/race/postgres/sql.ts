@@ -51,6 +51,7 @@ const CLOCK_FUNCTIONS: ClockFunction[] = [
   ['"current_timestamp"()', 'timestamptz STABLE', NOW],
   ['"localtimestamp"()', 'timestamp STABLE', `${NOW}::timestamp`],
   ['"current_date"()', 'date STABLE', `${NOW}::date`],
+  // A statement takes no simulated time, so this equals clock_timestamp().
   ['statement_timestamp()', 'timestamptz STABLE', simulated(CURRENT_MS, 'statement_timestamp')],
   ['clock_timestamp()', 'timestamptz VOLATILE', CLOCK],
   ['age(timestamp)', 'interval STABLE', `pg_catalog.age(${NOW}::date::timestamp, $1)`],
