@@ -1,5 +1,3 @@
-// Follows the jobs that a client has left to Node. It doesn't notice `WebAssembly.compile` or
-// `Atomics.waitAsync`, if the client leaves them running.
 import {
   type AsyncHook,
   AsyncResource,
@@ -27,7 +25,8 @@ interface Job {
 
 /**
  * Follows the local work that a client starts: immediates, files, crypto and compression. Its turn
- * lasts until that is done, or the scheduler would miss the requests that come after it.
+ * lasts until that is done, or the scheduler would miss the requests that come after it. It doesn't
+ * notice a `WebAssembly.compile` or an `Atomics.waitAsync` that the client leaves running.
  */
 export class Jobs {
   readonly #jobs = new Map<number, Job>();
