@@ -32,6 +32,11 @@ export class Mark {
 
   /** Reads the ranges of earlier searches. There are none if the table doesn't exist. */
   async read(): Promise<void> {
+    // Without this question, every search would leave an error in the server's log.
+    const schemas = await this.admin.rows(
+      `SELECT FROM pg_namespace WHERE nspname = '${MARK_SCHEMA}'`,
+    );
+    if (schemas.length === 0) return;
     const text = `SELECT first_id::text, last_id::text FROM ${TABLE} ORDER BY race_searches.first_id`;
     const rows = await this.admin.rows<Record<string, string>>(text).catch(() => []);
     this.#earlier = rows.map((row) => [Number(row.first_id), Number(row.last_id)]);

@@ -5,6 +5,7 @@ import pg from 'pg';
 import { onPostgres, race } from '..';
 import { type Database, startPostgres } from '../../real';
 import { openDatabase } from '../../real/servers/postgres';
+import { Mark } from '../postgres/mark';
 import { Session } from '../postgres/session';
 import { fullIdOf, survey } from '../postgres/survey';
 import { type Handles, session } from './transaction';
@@ -245,6 +246,14 @@ test('a survey locks only some of the tables at a time', async (t) => {
   assert.equal((await survey(own)).tables.length, 251);
   const locks = 'SELECT FROM pg_locks WHERE pid = pg_backend_pid() AND relation >= 16384';
   assert.ok((await own.rows(locks)).length <= 100);
+});
+
+test("looking for a mark that doesn't exist causes no error in the server's log", async (t) => {
+  const own = await new Session(pg, new URL(server.url), {}).open();
+  t.after(() => own.end());
+  await own.rows('BEGIN');
+  await new Mark(own, 200).read();
+  assert.equal(own.status, 'T');
 });
 
 test('a reset may replace its own 5,000 rows next to rows that it leaves alone', async (t) => {
