@@ -170,8 +170,7 @@ function passVerdicts(result: RaceResult): Verdict[] {
 }
 
 function shortVerdict(result: RaceResult): Verdict {
-  const { orderings, completeUpTo, stoppedBy, cutRun, exhausted } = result;
-  const { slowCommits } = result;
+  const { orderings, completeUpTo, stoppedBy, cutRun, exhausted, slowCommits } = result;
   let among = completeUpTo < 0 || exhausted ? '' : `, including every ordering ${withUpTo(result)}`;
   if (slowCommits) {
     among = `, or in the ${count(slowCommits.orderings, 'ordering')} with a slow commit that it tried`;
@@ -285,7 +284,7 @@ export function adviceFor(
   if (write) {
     advice.push(
       `In this run, ${write.client}'s query had a slow commit. Even outside a transaction, other ` +
-        'queries can run between a write and its commit. They see the old rows, which are still locked.',
+        "queries can run between a write and its commit. They don't see the write, but its locks apply.",
     );
   }
   if (!merge && isMergeable && (stoppedBy === 'maxMs' || stoppedBy === 'maxOrderings')) {

@@ -5,8 +5,9 @@ import type { Move } from './moves';
 import type { Recorder } from './recorder';
 import type { Autocommit, Uncommitted } from './resource';
 
-/** These take about as long as this many requests: BEGIN with the question, and noticing a wait. */
+/** Sending BEGIN and asking whether the request wrote take about as long as this many requests. */
 const STEPS_TO_HOLD = 3;
+/** Noticing that another request waits for the commit takes about as long as this many requests. */
 const STEPS_TO_WAIT = 7;
 
 export interface SlowCommitMove extends Move<Client> {

@@ -1,4 +1,4 @@
-// Recognises runs in which a client's queries achieve less than they would on a real clock.
+// Recognises a query that changed nothing, and an UPDATE whose timestamp didn't change.
 import type { A_Expr, ParamRef, UpdateStmt } from 'libpg-query';
 import type { QueryConfig, QueryResult } from 'pg';
 import type { Reply } from '../core/resource';

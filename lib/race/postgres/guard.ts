@@ -52,7 +52,11 @@ export async function guardData(
 }
 
 /** Returns the tables with only those of their rows that the scripts would delete or overwrite. */
-async function findLost(tables: Table[], scripts: Script[], session: Session) {
+async function findLost(
+  tables: Table[],
+  scripts: Script[],
+  session: Session,
+): Promise<{ lost: Table[]; obstacle?: Obstacle }> {
   try {
     await session.rows('BEGIN ISOLATION LEVEL READ COMMITTED');
     const texts = scripts.map(({ text }) => text);

@@ -32,7 +32,7 @@ export class Mark {
 
   /** Reads the ranges of earlier searches. There are none if the table doesn't exist. */
   async read(): Promise<void> {
-    // Without this question, every search would leave an error in the server's log.
+    // Reading a table that doesn't exist would make every search leave an error in the server's log.
     const schemas = await this.admin.rows(
       `SELECT FROM pg_namespace WHERE nspname = '${MARK_SCHEMA}'`,
     );
@@ -49,7 +49,8 @@ export class Mark {
 
   /** Begins this search's range, which absorbs earlier ranges if no other rows lie in between. */
   begin({ tables, isComplete, nextId }: Survey): void {
-    // Otherwise, the table isn't created until the search has written enough to need it.
+    // The first run saves the mark if one run could leave many rows, or if a mark already exists.
+    // Other searches don't create the table until they have written enough to need it.
     this.#isSaveDue = this.maxSteps > SHORT_RUN || this.#earlier.length > 0;
     const foreign = transactionsOf(tables).filter((id) => !this.covers(id));
     const newest = isComplete ? foreign.reduce((max, id) => Math.max(max, id), 0) : nextId;

@@ -3,7 +3,10 @@ import { START_MS } from '../core/globals';
 
 /** Holds the simulated clock. It stands before pg_catalog in the search path of race's sessions. */
 export const SCHEMA = 'lease_lab_race';
-/** Holds the mark, which may outlive a search. If the clock's schema did, other roles couldn't use it. */
+/**
+ * Holds the mark, which may outlive a search. It can't be in the clock's schema, because that schema
+ * would then stay too, and other roles couldn't create their clock in it.
+ */
 export const MARK_SCHEMA = `${SCHEMA}_mark`;
 
 /** The lock's keys are 'race' in ASCII. Everything is text, whatever type parsers the project has. */
