@@ -1,20 +1,28 @@
+import { ConnectionLost } from '../../race/browser';
+
+/** A loop that never awaits can't be stopped by `race`, so it gets an error after this many requests. */
+const MAX_IGNORED = 100;
+
 /** Records the calls whose promises a learner's code hasn't waited for so far. */
 export class IgnoredCalls {
+  /** The keyword with which the code waits for a reply. */
+  keyword: 'await' | 'yield' = 'await';
+  /** The reply to the latest request through a watched resource. */
+  latest?: Promise<unknown>;
+  /** Whether one of those requests or its reply was lost, even if the code caught the error. */
+  hasLostMessage = false;
   private readonly names = new Map<Promise<unknown>, string>();
-
-  get count(): number {
-    return this.names.size;
-  }
+  private firstOverlap?: string;
 
   /** The name of the function in the first such call. */
   get first(): string | undefined {
     return this.names.values().next().value;
   }
 
-  /** Returns a message about the first such call, if there is one. */
-  describe(keyword = 'await'): string | undefined {
-    if (!this.first) return undefined;
-    return `There is no \`${keyword}\` before your call to \`${this.first}\`, so your code continues without waiting for the reply.`;
+  /** A message about the first such call, or else about the first that was awaited too late. */
+  get missingAwait(): string | undefined {
+    if (!this.first) return this.firstOverlap;
+    return `There is no \`${this.keyword}\` before your call to \`${this.first}\`, so your code continues without waiting for the reply.`;
   }
 
   /** Returns an imitation of a call's promise, because `await` bypasses a native promise's `then`. */
@@ -28,5 +36,27 @@ export class IgnoredCalls {
     });
     this.names.set(imitation, name);
     return imitation;
+  }
+
+  /** Returns a stand-in for a client's resource, through which the requests are tracked. */
+  watch<Handle extends object>(handle: Handle): Handle {
+    return new Proxy(handle, {
+      get: (_, name) => {
+        const member: unknown = Reflect.get(handle, name);
+        if (typeof member !== 'function' || name === 'constructor') return member;
+        return (...args: unknown[]) => this.addRequest(String(name), member.apply(handle, args));
+      },
+    });
+  }
+
+  private addRequest(method: string, reply: unknown): unknown {
+    if (!(reply instanceof Promise)) return reply;
+    if (this.names.size >= MAX_IGNORED)
+      throw new Error(`${MAX_IGNORED} requests were sent without waiting for a reply`);
+    this.firstOverlap ??=
+      this.first &&
+      `Your code calls \`${method}\` before it has awaited \`${this.first}\`, so both requests are in progress at once.`;
+    reply.catch((error: unknown) => (this.hasLostMessage ||= error instanceof ConnectionLost));
+    return (this.latest = this.track(method, reply));
   }
 }

@@ -1,7 +1,7 @@
 // The task of lesson 11, in which the learner protects a deposit with a random token.
 import { inMemory, type RaceShownRun } from '../../race/browser';
 import { mention, quoteValue } from '../checks/message';
-import { judgeScenarios, type Scenario } from './search';
+import { judgeScenarios, type Scenario } from '../checks/search';
 import { requireFunction, task } from './task';
 
 /** A record that holds a balance, and the token with which it was last marked. */

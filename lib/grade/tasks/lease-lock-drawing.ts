@@ -57,7 +57,7 @@ export class LockDrawing {
   }
 
   /** Sends a request, and adds what only its client notices, which is a pause or a lost message. */
-  watch(who: string, says: string, send: () => PromiseLike<unknown>): Promise<unknown> {
+  watch(who: string, says: string, send: () => Promise<unknown>): Promise<unknown> {
     const [sentAtMs, earlierRows] = [rounded(this.clock.nowMs()), this.rows.length];
     const addFaults = (isLost: boolean): void => {
       const pauseMs = rounded(this.clock.nowMs()) - sentAtMs;
@@ -69,7 +69,8 @@ export class LockDrawing {
       if (row) Object.assign(row, { fault: 'reply lost', aside: `${row.aside} (reply lost)` });
       else this.add(who, says, { to: STORE, fault: 'request lost', aside: '(request lost)' });
     };
-    const reply = Promise.resolve(send());
+    // Calling `then` at once stops the search from taking this inner request for an ignored one.
+    const reply = send().then((value) => value);
     reply.then(
       () => addFaults(false),
       (error: unknown) => addFaults(error instanceof ConnectionLost),

@@ -1,10 +1,16 @@
 // The challenge of exercise 3, in which the learner writes a lease lock over a conditional write.
 import mapValues from 'lodash/mapValues';
-import { ConnectionLost, type RaceClock, type RaceFaults, type Remote } from '../../race/browser';
+import {
+  ConnectionLost,
+  inMemory,
+  type RaceClock,
+  type RaceFaults,
+  type Remote,
+} from '../../race/browser';
+import type { IgnoredCalls } from '../checks/ignored-calls';
 import { quoteValue } from '../checks/message';
 import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/question';
-import { survivesRaces } from '../checks/survives-races';
-import { AwaitTracker } from './await-tracker';
+import { judgeScenarios } from '../checks/search';
 import { brief, type LockRecord } from './lease-lock-drawing';
 import { LockHistory } from './lease-lock-history';
 import { task } from './task';
@@ -23,6 +29,8 @@ interface Stage {
   plans: Record<string, Plan>;
   faults?: RaceFaults;
 }
+
+const MAX_ORDERINGS = 5_000;
 
 const STAGES: Stage[] = [
   {
@@ -134,30 +142,30 @@ function createStore(clock: RaceClock, history: LockHistory) {
 type Store = Remote<ReturnType<typeof createStore>>;
 
 async function runStage(lock: Lock, { plans, faults }: Stage): Promise<Verdict> {
-  // `race` replays a counterexample last, so these variables end up describing that run.
+  // `race` replays a counterexample last, so this variable ends up describing that run.
   let history!: LockHistory;
-  const trackers: Record<string, AwaitTracker> = {};
-  const check = survivesRaces({
-    resource(raceClock) {
-      // The store's clock follows the times in the drawing, except that it starts at 1 ms. At 0, an
-      // answer that compares with `<=` would take the initial record for a valid lease.
-      const startMs = raceClock.nowMs() - 1;
-      const clock = { nowMs: () => raceClock.nowMs() - startMs };
-      history = new LockHistory(clock);
-      return createStore(clock, history);
-    },
-    clients: mapValues(plans, (plan, client) => ({ args: [client, plan] })),
-    faults: { slow: 0, ...faults },
-    describeViolation: () => history.violation()?.message,
+  const remote = inMemory((raceClock) => {
+    // The store's clock follows the times in the drawing, except that it starts at 1 ms. At 0, an
+    // answer that compares with `<=` would take the initial record for a valid lease.
+    const startMs = raceClock.nowMs() - 1;
+    const clock = { nowMs: () => raceClock.nowMs() - startMs };
+    history = new LockHistory(clock);
+    return createStore(clock, history);
   });
-  const verdict = await check(async (remote: Store, client: string, plan: Plan) => {
+
+  async function run(
+    shared: { remote: Store },
+    client: string,
+    calls: IgnoredCalls,
+  ): Promise<void> {
     const { drawing } = history;
-    // The drawing waits for every reply, which hides a missing `await` from `survivesRaces`.
-    const store = (trackers[client] = new AwaitTracker()).watch({
-      get: () => drawing.watch(client, 'get()', () => remote.get(client)),
+    const plan = plans[client];
+    // The drawing waits for every reply, so a missing `await` shows only on this outer object.
+    const store = calls.watch({
+      get: () => drawing.watch(client, 'get()', () => shared.remote.get(client)),
       put: (record: object, version: number) =>
         drawing.watch(client, describePut(version), () =>
-          remote.put(client, { ...record }, version),
+          shared.remote.put(client, { ...record }, version),
         ),
     });
     const call = (method: keyof Lock): Promise<unknown> =>
@@ -172,10 +180,18 @@ async function runStage(lock: Lock, { plans, faults }: Stage): Promise<Verdict> 
     if ((await call('acquire')) === null || plan.worksForMs === undefined) return;
     await sleep(plan.worksForMs);
     await call('release');
-  });
-  if (verdict.result === 'passed') return verdict;
-  const cause = Object.values(trackers).find((each) => each.missingAwait)?.missingAwait;
-  return failed([cause, verdict.message].filter(Boolean).join(' '), history.draw());
+  }
+
+  const scenario = {
+    shared: { remote },
+    clients: mapValues(plans, () => run),
+    faults,
+    atEnd: () => history.violation()?.message,
+    maxOrderings: MAX_ORDERINGS,
+    allowsGaps: true,
+  };
+  const verdict = await judgeScenarios([scenario], () => '');
+  return verdict.result === 'passed' ? verdict : failed(verdict.message, history.draw());
 }
 
 /** Waits on the clock that `race` simulates. */

@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import { inMemory, onRedis } from '../../race';
 import { quoteValue } from '../checks/message';
 import { startRedisForCheck } from './redis-server';
-import { judgeScenarios, type Scenario } from './search';
+import { judgeScenarios, type Scenario } from '../checks/search';
 import { requireFunction, task } from './task';
 
 /** The type of the function that the learner writes. */

@@ -4,7 +4,7 @@ import { inMemory, onRedis } from '../../race';
 import { words } from '../../show/words';
 import { quoteValue } from '../checks/message';
 import { startRedisForCheck } from './redis-server';
-import { judgeScenarios, type Scenario } from './search';
+import { judgeScenarios, type Scenario } from '../checks/search';
 import { requireFunction, task } from './task';
 
 /** The type of the function that the learner writes. */

@@ -1,7 +1,7 @@
 // The task of lesson 04, in which the learner adds fencing tokens to a lock that has none.
 import { inMemory, type RaceClock, type RaceStep } from '../../race/browser';
 import { quoteValue } from '../checks/message';
-import { judgeScenarios, type Scenario } from './search';
+import { judgeScenarios, type Scenario } from '../checks/search';
 import { requireFunction, task } from './task';
 
 /** A lock service that grants 10-second leases, but issues no tokens. */

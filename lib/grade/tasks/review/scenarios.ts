@@ -3,7 +3,7 @@ import mapValues from 'lodash/mapValues';
 import type { RaceHandles, RaceViews } from '../../../race/browser';
 import { listOf } from '../../../race/core/format';
 import { literal, quote, quoteValue } from '../../checks/message';
-import type { Scenario } from '../search';
+import type { Scenario } from '../../checks/search';
 import { type App, connect, type Delays } from './app';
 import { drawingOf } from './drawing';
 import { type Outage, type Rows, type Servers, serversWith } from './servers';

@@ -25,7 +25,7 @@ const WRONG: [mistake: string, stage: number, reason: RegExp, ...changes: [strin
   ['ignores the result of put', 1, /hadn't accepted any/, ['token : null', 'token : token']],
   ['forgets an await', 1, /no `await` before your call to `put`/, ['(await store', '(store']],
   ['throws', 1, /threw `Error: Oops`/, [PUT, "throw new Error('Oops');"]],
-  ['loops on requests', 1, /didn't finish/, [PUT, 'for (;;) await store.get();']],
+  ['loops on requests', 1, /hadn't finished/, [PUT, 'for (;;) await store.get();']],
   [
     "uses the client's clock",
     1,
@@ -102,7 +102,7 @@ test('the drawing shows a lost request, even if the lock catches the error', asy
 
 test('a lock that never settles is told that it waits for something else', async () => {
   const { text } = await runChallenge(model, [PUT, 'await new Promise(() => {});']);
-  assert.match(text, /^✗.*waits for something that is neither a request nor a timer/);
+  assert.match(text, /^✗.*waits for something other than a request or a timer/);
 });
 
 test('an answer without both functions is told which one is missing', async () => {

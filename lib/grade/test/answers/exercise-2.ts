@@ -168,7 +168,7 @@ export const exercise2: Record<string, Answers> = {
        const addJob = (account: any, amount: number) => new Job(account, amount)[Symbol.iterator]();`,
     ],
     wrong: [
-      ['seen = await account.read();\n  }', '}', "didn't finish"],
+      ['seen = await account.read();\n  }', '}', "hadn't finished"],
       ['seen = await account.read();\n  }', "throw 'refused'; }", 'threw `refused` when'],
       [
         'seen = await account.read();\n  }',
@@ -195,12 +195,12 @@ export const exercise2: Record<string, Answers> = {
       [
         'let seen = await account.read();',
         'let seen = await new Promise(() => {});',
-        'A waits for something',
+        'waits for something other than a request or a timer',
       ],
       [
         'let seen',
         'for (;;) await new Promise((resolve) => setTimeout(resolve, 1)); let seen',
-        "didn't finish",
+        "hadn't finished",
       ],
     ],
   },
