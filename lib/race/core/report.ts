@@ -46,6 +46,10 @@ const FAULT_NAMES: Record<keyof RaceFaults, [singular: string, plural: string]> 
   ],
 };
 
+export const STILL_CLOCK =
+  "The queries read the database's clock, which stood still between requests. If a decision compares " +
+  'or sorts these times, add faults: { pauses: [1] }, which also tries runs in which time passes.';
+
 /** Returns the report of a result as plain text. */
 export function reportText(result: RaceResult): string {
   const { verdicts, shown, notes } = reportOf(result);

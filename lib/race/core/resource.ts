@@ -49,6 +49,8 @@ export interface OpenResource<Handle = unknown, View = unknown> {
   runsStatements?: boolean;
   /** Returns sentences about how the simulation may have caused the failure of the latest run. */
   advise?(): string[];
+  /** Whether a request has read the server's clock, so that a pass has to say that it stood still. */
+  hasReadClock?(): boolean;
   /** Called when a run has reached its end. */
   afterRun?(): void;
   /** Called when the search ends, for findings that can only be judged after all runs. */

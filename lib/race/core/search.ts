@@ -1,5 +1,5 @@
 import type { Client } from './client';
-import { adviceFor } from './report';
+import { adviceFor, STILL_CLOCK } from './report';
 import type { Environment } from './environment';
 import { NotRepeatable, RaceError } from './errors';
 import { type Branch, Frontier, pathTo } from './frontier';
@@ -107,9 +107,11 @@ export class Search {
     const sometimes = stoppedBy === 'replay' ? {} : this.#sometimes;
     const isVacuous = summary.gaps.length > 0 || Object.values(sometimes).includes(0);
     const hasOutcome = Object.values(sometimes).some((times) => times > 0);
-    const isBlankPass = isAllAsked && progress.violations === 0 && !hasOutcome;
-    if (isBlankPass && stoppedBy !== 'replay')
-      summary.warnings.push(...coverage.doubtsAboutChanges());
+    if (isAllAsked && progress.violations === 0 && stoppedBy !== 'replay') {
+      if (!hasOutcome) summary.warnings.push(...coverage.doubtsAboutChanges());
+      const hasReadClock = [...resources.values()].some((each) => each.hasReadClock?.());
+      if (hasReadClock && !summary.faults.pauses) advice.push(STILL_CLOCK);
+    }
     return {
       ok: progress.violations === 0 && isAllAsked && !isVacuous,
       ...progress,

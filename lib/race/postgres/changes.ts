@@ -1,10 +1,11 @@
-// Recognises a query that changed nothing, and an UPDATE whose timestamp didn't change.
+// Recognises a query that changed nothing, and one whose result depends on the clock standing still.
 import type { A_Expr, ParamRef, UpdateStmt } from 'libpg-query';
 import type { QueryConfig, QueryResult } from 'pg';
 import type { Reply } from '../core/resource';
 import type { Effects } from './effects';
 import { namesOf, walk } from './parser';
 import { analyse } from './statements';
+import { KEYWORDS } from './time-keywords';
 
 type Nodes = { A_Expr: A_Expr; ParamRef: ParamRef; UpdateStmt: UpdateStmt };
 
@@ -16,6 +17,17 @@ export const SAME_TIMESTAMP =
   "In this run, a write's new timestamp was equal to the one that it compared, because simulated " +
   'time stands still between requests. A real clock rarely repeats a value, so an optimistic lock ' +
   'on a timestamp fails far more easily here. A version number works with both clocks.';
+
+export const TIED_TIMESTAMPS =
+  'In this run, a query sorted by a timestamp. Simulated time stands still between requests, so rows ' +
+  'that were written one after another may have tied in its ORDER BY. Real timestamps can also tie, ' +
+  'but less often.';
+
+/** Whether a query reads the simulated clock, which a default does through a rewritten keyword. */
+export function readsClock(effects: Effects): boolean {
+  const callsKeyword = KEYWORDS.some((keyword) => effects.events.has(`call ${keyword}`));
+  return effects.has('callsClock') || effects.hasTimeKeyword || callsKeyword;
+}
 
 /** Whether a reply shows that its query changed no row and acquired no advisory lock. */
 export function changedNothing(effects: Effects, reply: Reply): boolean {
@@ -39,12 +51,11 @@ export function reusesTimestamp(
     nodesIn(tree, 'ParamRef').some(({ number }) => timeOf(values[number! - 1]) === nowMs);
   const comparesNow = (where: object = {}): boolean =>
     nodesIn(where, 'A_Expr').some((test) => namesOf(test.name)[0] === '=' && hasNow(test));
-  const readsClock = effects.has('callsClock') || effects.hasTimeKeyword;
   return analyse(text)
     .statements.flatMap(({ tree }) => nodesIn(tree, 'UpdateStmt'))
     .some(
       ({ whereClause, targetList = [] }) =>
-        comparesNow(whereClause) && (readsClock || hasNow(targetList)),
+        comparesNow(whereClause) && (readsClock(effects) || hasNow(targetList)),
     );
 }
 

@@ -15,6 +15,7 @@ export type Trait =
   | 'reads'
   | 'writes'
   | 'controlsTransaction'
+  | 'defersConstraints'
   | 'locksSession'
   | 'unlocksSession'
   /** It may leave something in its session, such as a setting, a cursor or an advisory lock. */
@@ -69,7 +70,10 @@ const UNSUPPORTED_FUNCTIONS: [name: RegExp, reason: string][] = [
 /** What some SQL can do when it runs, as far as its syntax tree shows. */
 export class Effects {
   readonly traits = new Set<Trait>();
-  /** The events that can run stored code: `call NAME`, `use TABLE` and `write TABLE`. */
+  /**
+   * The events that can run stored code: `call NAME`, `use TABLE` and `write TABLE`.
+   * `sort COLUMN` runs no code, but shows which values have to differ for an order to be certain.
+   */
   readonly events = new Set<string>();
   /** The settings that get a value other than zero. A number stands for a query parameter. */
   readonly settings = new Set<string | number>();
@@ -116,6 +120,7 @@ export function effectsOfRunning(statement: ParsedStatement): Effects {
   if (DEFINES_CODE.test(type)) effects.add('definesCode');
   if (type === 'TransactionStmt') effects.add('controlsTransaction');
   if (type === 'PrepareStmt' || type === 'DeclareCursorStmt') effects.add('changesSession');
+  if (Reflect.get(statement.tree, 'ConstraintsSetStmt')?.deferred) effects.add('defersConstraints');
   if (type === 'DiscardStmt') effects.add('resetsSettings');
   return effects;
 }
@@ -205,6 +210,9 @@ function addNode(effects: Effects, name: string, node: any, isSetStatement: bool
       return;
     case 'ColumnRef':
       if (HIDDEN_STATE.test(namesOf(node.fields).at(-1)!)) effects.add('readsHiddenState');
+      return;
+    case 'SortBy':
+      effects.events.add(`sort ${namesOf(node.node.ColumnRef?.fields).at(-1)}`);
       return;
     case 'SQLValueFunction':
       return addKeyword(effects, node.op);

@@ -30,7 +30,12 @@ export function onPostgres(
   if (typeof resetSql !== 'string') {
     throw new RaceError('After the URL, onPostgres needs the SQL that restores the initial rows.');
   }
-  const { max } = options;
+  const { max, disposable = false } = options;
+  if (typeof disposable !== 'boolean') {
+    throw new RaceError(
+      `onPostgres's option { disposable } must be true or false, not ${formatValue(disposable)}.`,
+    );
+  }
   if (max !== undefined && !(Number.isInteger(max) && max >= 1)) {
     throw new RaceError(
       `onPostgres's option { max } is the size of a pool, so it must be a whole number of at least 1, not ${formatValue(max)}.`,
@@ -51,6 +56,7 @@ export function onPostgres(
         },
         connect: (submit, client) => createPool(() => server.connect(client), submit, max),
         runsStatements: true,
+        hasReadClock: () => server.hasReadClock,
         advise: () => server.advise(),
         fingerprint: () => server.fingerprint(),
         inspect: () => server.inspect(log),

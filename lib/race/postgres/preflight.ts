@@ -90,13 +90,24 @@ export function rehearseScripts(
 }
 
 /** Returns a message if some of the stored code is bound to the real clock. */
-export function describeRealClock(storedCode: StoredCode): string | undefined {
+export async function describeRealClock(
+  storedCode: StoredCode,
+  session: Session,
+): Promise<string | undefined> {
   const names = storedCode.findRealClock();
   if (names.length === 0) return undefined;
+  // Without its schema's name, a function such as now() is found in race's schema.
+  const fixes = (await session.rows<Record<string, string>>(sql.FIND_DEFAULTS))
+    .filter(({ name }) => names.includes(name))
+    .map(({ statement }) => `\n  ${statement.replaceAll(/pg_catalog\.(?=\w+\()/g, '')}`)
+    .filter((statement) => !analyse(statement).effects.realClock);
   return (
     `These definitions read the real clock instead of the simulated one: ${names.join(', ')}. ` +
     "Create them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +
     'decision depends on them. The schema has to replace a definition that already exists, which ' +
-    "CREATE TABLE IF NOT EXISTS doesn't do."
+    "CREATE TABLE IF NOT EXISTS doesn't do." +
+    (fixes.length > 0
+      ? ` For the defaults, add these statements to the schema:${fixes.join('')}`
+      : '')
   );
 }

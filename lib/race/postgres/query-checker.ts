@@ -12,6 +12,8 @@ import { StoredCode } from './stored-code';
 /** Refuses the queries that race can't run, and reports those that it can't explore completely. */
 export class QueryChecker {
   storedCode = new StoredCode();
+  deferrableTriggers: Record<'name' | 'deferred' | 'event', string>[] = [];
+  #hasDeferredAny = false;
   readonly #dateWords: DateWordFinder;
 
   /** @param session is used to ask the server about types */
@@ -57,6 +59,15 @@ export class QueryChecker {
       warn(
         `A single query ${what} and commits, so no other client was run between its ${first} ` +
           'and its commit. Send COMMIT as a query of its own to test that.',
+      );
+    }
+    this.#hasDeferredAny ||= effects.has('defersConstraints');
+    for (const { name, deferred, event } of this.deferrableTriggers) {
+      if (!effects.events.has(event) || (deferred === 'false' && !this.#hasDeferredAny)) continue;
+      warn(
+        `The deferred trigger ${shorten(name, 100)} runs in the same step as its commit, although on a ` +
+          'real server two transactions can both pass its check before either commits. That race is ' +
+          'only tested if the clients send SET CONSTRAINTS ALL IMMEDIATE before COMMIT.',
       );
     }
     if (effects.has('definesCode')) {

@@ -4,17 +4,17 @@ import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';
 import { START_MS } from '../core/globals';
 import type { Inspector, ReadLog, Reply, Scheduler, Uncommitted } from '../core/resource';
-import { reusesTimestamp, SAME_TIMESTAMP } from './changes';
+import { readsClock, reusesTimestamp, SAME_TIMESTAMP, TIED_TIMESTAMPS } from './changes';
 import type { Connection } from './client';
 import { Contents } from './contents';
+import { copyData } from './copies';
 import type { Effects } from './effects';
-import { guardData } from './guard';
 import { PostgresInspector } from './inspector';
-import type { Mark } from './mark';
 import { Monitor } from './monitor';
 import { loadParser } from './parser';
 import { claimDatabase, describeRealClock, rehearseScripts, type Script } from './preflight';
 import { QueryChecker } from './query-checker';
+import { Rehearsal } from './rehearsal';
 import { type Driver, type Result, Session } from './session';
 import * as sql from './sql';
 import { analyse } from './statements';
@@ -28,6 +28,8 @@ export interface PostgresOptions {
   allowRealTime?: boolean;
   /** The most connections that each client's pool may open. As in pg, the default is 10. */
   max?: number;
+  /** Says that nobody needs the rows of this database, so that race makes no copy of them. */
+  disposable?: boolean;
 }
 
 /** A property or a reset must not wait for a client's lock, because no client moves meanwhile. */
@@ -52,6 +54,8 @@ interface Link {
 
 /** The real server, and the sessions that race has on it. */
 export class PostgresServer {
+  /** A query has read the simulated clock. */
+  hasReadClock = false;
   /** Looks at locks and sets the clock. */
   #admin!: Session;
   /** Runs the reset and the properties. */
@@ -59,7 +63,7 @@ export class PostgresServer {
   #monitor!: Monitor;
   #contents!: Contents;
   #checker!: QueryChecker;
-  #mark?: Mark;
+  #afterLastRun: Awaited<ReturnType<typeof copyData>> = undefined;
   #settings: Record<string, string> = {};
   readonly #sessions: Session[] = [];
   readonly #spare: Session[] = [];
@@ -69,8 +73,10 @@ export class PostgresServer {
   #linksOfRun: Link[] = [];
   /** The query of the current run whose commit is slow. */
   #uncommitted?: UncommittedQuery;
-  /** A write in the current run set a timestamp to the value that it expected to replace. */
-  #hasReusedTimestamp = false;
+  /** How the clock may have affected the current run, by standing still. */
+  readonly #advice = new Set<string>();
+  /** The names of the columns that hold timestamps. */
+  #timestamps: { name: string }[] = [];
   #clockMs = START_MS;
   #hasClock = false;
   #hasBeenReset = false;
@@ -98,12 +104,14 @@ export class PostgresServer {
       await explain(`Creating the schema ${sql.SCHEMA}`, createClock);
       this.#hasClock = true;
       this.#observer = await this.#openSession({ ...settings, lock_timeout: LOCK_TIMEOUT });
-      const sessions = { admin: this.#admin, observer: this.#observer };
-      this.#mark = await guardData(this.#scripts(), sessions, this.scheduler.maxSteps);
       this.#checker = new QueryChecker(this.#observer, this.scheduler);
       const storedCode = await rehearseScripts(this.#scripts(), this.#observer, this.#checker);
-      const problem = !this.options.allowRealTime && describeRealClock(storedCode);
+      const problem =
+        !this.options.allowRealTime && (await describeRealClock(storedCode, this.#observer));
       if (problem) throw new RaceError(problem);
+      if (this.options.disposable) return;
+      const rehearsal = new Rehearsal(this.#scripts(), storedCode, this.#observer);
+      this.#afterLastRun = await copyData(rehearsal, this.#observer);
     } catch (error) {
       await this.close();
       throw error;
@@ -118,23 +126,23 @@ export class PostgresServer {
     for (const { name, text } of this.#scripts()) {
       await explain(name, this.#observer.rows(await this.#prepare(this.#observer, { text })));
     }
-    await this.#mark!.startRun();
     if (!this.#hasBeenReset) await this.#readStoredCode();
     this.#hasBeenReset = true;
     this.#linksOfRun = [];
-    this.#hasReusedTimestamp = false;
+    this.#advice.clear();
     this.#uncommitted = undefined;
     this.#contents.startRun();
   }
 
-  /** Closes all sessions, and drops the simulated clock and the mark unless they are needed. */
+  /** Closes all sessions, and drops the simulated clock unless a definition needs it. */
   async close(): Promise<void> {
     this.#isClosed = true;
     const others = this.#sessions.filter((session) => session !== this.#admin);
     // Each of these may fail because the server is gone, and the rest still has to be closed.
     if (this.#hasClock) await this.#monitor.cancelAll().catch(() => {});
     await Promise.allSettled(others.map((session) => session.end()));
-    await this.#mark?.finish([this.options.schema ?? '', this.resetSql]).catch(() => {});
+    if (this.#hasBeenReset && this.#afterLastRun)
+      await this.#afterLastRun(this.#admin).catch(() => {});
     if (this.#hasClock) await this.#admin.rows(sql.DROP_CLOCK).catch(() => {});
     await this.#admin?.discard().catch(() => {}); // frees the database for the next search at once
     await this.#admin?.end();
@@ -221,7 +229,7 @@ export class PostgresServer {
 
   /** Returns sentences about how the simulated clock may have caused the failure of this run. */
   advise(): string[] {
-    return this.#hasReusedTimestamp ? [SAME_TIMESTAMP] : [];
+    return [...this.#advice];
   }
 
   /** BEGIN takes neither a snapshot nor a lock. It fixes now(), which matters once time has passed. */
@@ -241,7 +249,10 @@ export class PostgresServer {
   async #readStoredCode(): Promise<void> {
     const storedCode = await StoredCode.read(this.#observer);
     this.#checker.storedCode = storedCode;
-    const problem = !this.options.allowRealTime && describeRealClock(storedCode);
+    this.#checker.deferrableTriggers = await this.#observer.rows(sql.FIND_DEFERRABLE_TRIGGERS);
+    this.#timestamps = await this.#observer.rows(sql.FIND_TIMESTAMPS);
+    const problem =
+      !this.options.allowRealTime && (await describeRealClock(storedCode, this.#observer));
     if (problem) this.scheduler.reportGap(problem);
     else warnOfRealClock(storedCode, this.scheduler);
     await warnOfStoredCode(this.#observer, this.scheduler);
@@ -301,7 +312,6 @@ export class PostgresServer {
     this.#links.add(link);
     session.hasState ||= this.effectsOf(query.text).has('changesSession');
     const prepared = await this.#prepare(session, query);
-    this.#hasReusedTimestamp ||= reusesTimestamp(query, this.effectsOf(query.text), this.#clockMs);
     await this.#monitor.step(() =>
       this.#monitor.start(session, prepared, (reply) => {
         if ('value' in reply) this.#checker.checkAccepted(query);
@@ -315,15 +325,19 @@ export class PostgresServer {
 
   /** Makes a query see the simulated time. */
   async #prepare(session: Session, query: QueryConfig): Promise<QueryConfig> {
-    if (this.effectsOf(query.text).has('writes')) this.#mark!.countWrite();
     await this.#setClock();
+    const effects = this.effectsOf(query.text);
+    this.hasReadClock ||= readsClock(effects) && query.text !== this.options.schema;
+    if (reusesTimestamp(query, effects, this.#clockMs)) this.#advice.add(SAME_TIMESTAMP);
+    if (this.#timestamps.some(({ name }) => effects.events.has(`sort ${name}`)))
+      this.#advice.add(TIED_TIMESTAMPS);
     // Within a transaction, now() remains the time at which the transaction began.
     if (session.status === 'I' && (session.nowMs ?? START_MS) !== this.#clockMs) {
       session.nowMs = this.#clockMs;
       await session.rows(sql.setTransactionTime(this.#clockMs));
     }
     // NaN equals no time, so the time will be set again.
-    if (this.effectsOf(query.text).has('resetsSettings')) session.nowMs = NaN;
+    if (effects.has('resetsSettings')) session.nowMs = NaN;
     return { ...query, text: analyse(query.text).simulatedText };
   }
 

@@ -64,7 +64,12 @@ export class Session {
     try {
       await this.#client.connect();
     } catch (error) {
-      throw connectionError('PostgreSQL', this.address, error);
+      const refusal = connectionError('PostgreSQL', this.address, error);
+      if (!refusal.message.includes('unsupported startup parameter')) throw refusal;
+      throw new RaceError(
+        `${refusal.message}. This looks like a connection pooler such as PgBouncer. race needs ` +
+          'sessions of its own, so give it the URL of a direct connection to PostgreSQL.',
+      );
     }
     return this;
   }

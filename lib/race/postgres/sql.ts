@@ -4,10 +4,12 @@ import { START_MS } from '../core/globals';
 /** Holds the simulated clock. It stands before pg_catalog in the search path of race's sessions. */
 export const SCHEMA = 'lease_lab_race';
 /**
- * Holds the mark, which may outlive a search. It can't be in the clock's schema, because that schema
+ * Holds the copies, which outlive a search. They can't be in the clock's schema, because that schema
  * would then stay too, and other roles couldn't create their clock in it.
  */
-export const MARK_SCHEMA = `${SCHEMA}_mark`;
+export const COPIES = `${SCHEMA}_copies`;
+/** Returns a condition that excludes race's own schemas, including those of earlier releases. */
+const isUsers = (schema: string): string => `${schema}::regnamespace::text !~ '^${SCHEMA}($|_)'`;
 
 /** The lock's keys are 'race' in ASCII. Everything is text, whatever type parsers the project has. */
 export const CLAIM_DATABASE = `
@@ -131,7 +133,7 @@ export const FIND_DEFINITIONS = `
   SELECT name, action || ' ' || coalesce((SELECT relname::text FROM pg_class WHERE oid = target), '*') AS event, source
     FROM of_tables, LATERAL (SELECT relation UNION SELECT pg_partition_ancestors(relation)::oid) AS targets (target)
   UNION ALL SELECT proname::text, 'call ' || proname, pg_get_functiondef(oid) FROM pg_proc
-    WHERE oid >= 16384 AND prokind IN ('f', 'p') AND pronamespace <> '${SCHEMA}'::regnamespace
+    WHERE oid >= 16384 AND prokind IN ('f', 'p') AND ${isUsers('pronamespace')}
       AND prolang NOT IN (SELECT oid FROM pg_language WHERE lanname IN ('c', 'internal'))
   UNION ALL SELECT oprname::text, 'call ' || oprname, format('SELECT %I()', proname)
     FROM pg_operator JOIN pg_proc ON pg_proc.oid = oprcode WHERE pg_operator.oid >= 16384`;
@@ -139,9 +141,27 @@ export const FIND_DEFINITIONS = `
 /** The functions, procedures and triggers that may write, other than those of extensions. */
 export const FIND_STORED_CODE = `
   SELECT DISTINCT proname AS name FROM pg_proc
-  WHERE oid >= 16384 AND provolatile = 'v' AND pronamespace <> '${SCHEMA}'::regnamespace
+  WHERE oid >= 16384 AND provolatile = 'v' AND ${isUsers('pronamespace')}
     AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')
   ORDER BY name`;
+
+/** Lists the triggers that can be deferred, with each table whose changes can reach them. */
+export const FIND_DEFERRABLE_TRIGGERS = `
+  WITH RECURSIVE reached (name, deferred, oid) AS (
+    SELECT tgname, tginitdeferred, tgrelid FROM pg_trigger WHERE tgdeferrable AND NOT tgisinternal
+    UNION SELECT name, deferred, confrelid FROM reached JOIN pg_constraint ON conrelid = reached.oid
+      WHERE confdeltype IN ('c', 'n', 'd') OR confupdtype IN ('c', 'n', 'd'))
+  SELECT name::text, deferred::text, 'write ' || relname AS event FROM reached JOIN pg_class USING (oid)`;
+
+/** Returns, for each column with a default, a statement that sets the same default again. */
+export const FIND_DEFAULTS = `
+  SELECT adrelid::regclass || '.' || attname AS name, format('ALTER TABLE %s ALTER %I SET DEFAULT %s;',
+    adrelid::regclass, attname, pg_get_expr(adbin, adrelid)) AS statement
+  FROM pg_attrdef JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) ORDER BY 1`;
+
+export const FIND_TIMESTAMPS = `
+  SELECT attname::text AS name FROM pg_attribute
+  WHERE attrelid >= 16384 AND atttypid IN ('timestamp'::regtype, 'timestamptz'::regtype)`;
 
 const LOCK_TAG =
   '(locktype, database, relation, page, tuple, virtualxid, transactionid, classid, objid, objsubid)::text';
@@ -196,10 +216,10 @@ export const MAKE_DUMP = `
       nspname, relname), ',' ORDER BY nspname, relname), '') || ']::text[]::text) AS digest' END AS text
   FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace
   WHERE pg_class.oid >= 16384 AND relkind IN ('r', 'm', 'S', 'f') AND relpersistence <> 't'
-    AND nspname NOT IN ('${SCHEMA}', '${MARK_SCHEMA}')`;
+    AND ${isUsers('relnamespace')}`;
 
 export const FIND_UNIQUE_COLUMNS = `
   SELECT relname || '.' || attname AS name FROM pg_index
     JOIN pg_class ON pg_class.oid = indrelid
     JOIN pg_attribute ON (attrelid, attnum) = (indrelid, indkey[0])
-  WHERE indrelid >= 16384 AND indisunique AND indnkeyatts = 1 AND indpred IS NULL`;
+  WHERE indrelid >= 16384 AND ${isUsers('relnamespace')} AND indisunique AND indnkeyatts = 1 AND indpred IS NULL`;

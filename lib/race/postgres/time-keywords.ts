@@ -12,7 +12,7 @@ import {
 } from './parser';
 import { SCHEMA } from './sql';
 
-const KEYWORDS = ['current_timestamp', 'localtimestamp', 'current_date'];
+export const KEYWORDS = ['current_timestamp', 'localtimestamp', 'current_date'];
 
 /** Rewrites the keywords in a query, including those in the bodies of functions and DO blocks. */
 export function withSimulatedTime(sql: string, statements: ParsedStatement[]): string {

@@ -153,6 +153,14 @@ test('with the default faults, a correct Sequelize transaction fails with advice
   assert.match(runVariant('sequelize', onlyFixed, DEFAULT_FAULTS).output, ADVICE);
 });
 
+test("the recipe for Sequelize, which reads the server's catalogue, passes without a warning", () => {
+  const { status, output } = runVariant('sequelize', [
+    /await assertNoRace\(.*\);/,
+    'assert.deepEqual((await assertNoRace(twoClients({ lock: true }, signal))).warnings, []);',
+  ]);
+  assert.equal(status, 0, output);
+});
+
 test('queries from sql-template-strings and sql-template-tag work', () => {
   for (const name of ['sql-template-strings', 'sql-template-tag']) {
     const { status, output } = runVariant(

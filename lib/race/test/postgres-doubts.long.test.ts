@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { assertNoRace, inMemory, onPostgres, race } from '..';
 import { type Database, startPostgres } from '../../real';
+import { needsPgBouncer, startPgBouncer } from '../../recipes/test/servers';
 import { type Handles, read, RESET, SCHEMA, session, write } from './transaction';
 
 let server: Database;
@@ -141,3 +142,143 @@ test("a query that would wait forever isn't shown as cancelled", async () => {
   const result = await race({ shared: { db: onPostgres(server.url, RESET) }, clients: { A } });
   assert.match(`${result}`, /would wait forever[^]*SET n = 2 WHERE id = 1 has to wait$/);
 });
+
+const STILL_CLOCK = /database's clock, which stood still.*pauses: \[1\]/;
+
+test('a pass that read the clock suggests a pause, which finds a ledger that sorts by now()', async (t) => {
+  t.after(() => server.query('DROP TABLE ledger'));
+  // now() is the start of the transaction, which may be before the previous holder of the lock wrote.
+  const deposit = session(
+    'BEGIN',
+    'LOCK ledger',
+    'INSERT INTO ledger (n) SELECT n + 1 FROM ledger ORDER BY at DESC, id DESC LIMIT 1',
+    'COMMIT',
+  );
+  for (const now of ['now()', 'CURRENT_TIMESTAMP']) {
+    const schema = `DROP TABLE IF EXISTS ledger; CREATE TABLE ledger (id serial, n int, at timestamptz DEFAULT ${now})`;
+    const reset =
+      "TRUNCATE ledger RESTART IDENTITY; INSERT INTO ledger (n, at) VALUES (0, '2020-01-01')";
+    const latest = 'SELECT n FROM ledger ORDER BY at DESC, id DESC LIMIT 1';
+    const options = {
+      shared: { db: onPostgres(server.url, reset, { schema }) },
+      clients: { A: deposit, B: deposit },
+      atEnd: {
+        'no deposit is lost': async ({ db }: Handles) => (await db.query(latest)).rows[0].n === 2,
+      },
+    };
+    const pass = await assertNoRace(options);
+    assert.deepEqual(pass.warnings, []);
+    assert.match(`${pass}`, STILL_CLOCK);
+    const failure = await race({ ...options, faults: { pauses: [1] } });
+    assert.equal(failure.violations, 1);
+    assert.match(`${failure}`, /may have tied in its ORDER BY/);
+    assert.doesNotMatch(`${failure}`, STILL_CLOCK);
+  }
+});
+
+test('the pause also finds a poller that never saw a due job, and is only suggested if it can matter', async () => {
+  const schema = `CREATE TABLE IF NOT EXISTS task (run_at timestamptz DEFAULT CURRENT_TIMESTAMP, runs int)`;
+  const reset =
+    'DELETE FROM t; INSERT INTO t VALUES (1, 0); DELETE FROM task; INSERT INTO task VALUES (now(), 0)';
+  const poll = async ({ db }: Handles) => {
+    await db.query(write(1, 'n + 1')); // This is the heartbeat.
+    const { rowCount } = await db.query(
+      'SELECT FROM task WHERE runs = 0 AND run_at < now() ORDER BY runs',
+    );
+    if (rowCount) await db.query('UPDATE task SET runs = runs + 1');
+  };
+  const options = {
+    shared: { db: onPostgres(server.url, reset, { schema }) },
+    clients: { A: poll, B: poll },
+    atEnd: {
+      'run once': async ({ db }: Handles) => (await db.query('TABLE task')).rows[0].runs < 2,
+    },
+  };
+  assert.match(`${await assertNoRace(options)}`, STILL_CLOCK);
+  const faults = { pauses: [1] };
+  const { violations, advice } = await race({ ...options, faults });
+  assert.deepEqual([violations, advice], [1, undefined]);
+  assert.equal(
+    (await assertNoRace({ ...options, clients: { A: poll }, faults })).advice,
+    undefined,
+  );
+  const shared = { db: onPostgres(server.url, RESET, { schema }) };
+  assert.equal(
+    (await assertNoRace({ shared, clients: { A: session(write(1, 1)) } })).advice,
+    undefined,
+  );
+});
+
+test("a pass warns of a deferred trigger that a client fired, and the warning's advice finds the race", async (t) => {
+  t.after(() => server.query('DROP TABLE admin; DROP FUNCTION has_admin'));
+  const searchWith = (timing: string, queries: (id: number) => string[]) => {
+    const schema = `DROP TABLE IF EXISTS admin; CREATE TABLE admin (id int REFERENCES t ON DELETE CASCADE);
+      CREATE OR REPLACE FUNCTION has_admin() RETURNS trigger STABLE LANGUAGE plpgsql
+        AS 'BEGIN IF NOT EXISTS (TABLE admin) THEN RAISE ''no admin''; END IF; RETURN NULL; END';
+      CREATE CONSTRAINT TRIGGER keep_one AFTER DELETE ON admin DEFERRABLE INITIALLY ${timing}
+        FOR EACH ROW EXECUTE FUNCTION has_admin()`;
+    const reset = `TRUNCATE admin; ${RESET}; INSERT INTO admin VALUES (1), (2)`;
+    const leave = (id: number) => session('BEGIN', ...queries(id), 'COMMIT');
+    return race({
+      shared: { db: onPostgres(server.url, reset, { schema }) },
+      clients: { A: leave(1), B: leave(2) },
+      atEnd: {
+        'an admin is left': async ({ db }) => (await db.query('TABLE admin')).rowCount! > 0,
+      },
+    });
+  };
+  const remove = (id: number, table = 'admin') => `DELETE FROM ${table} WHERE id = ${id}`;
+  for (const { ok, warnings } of [
+    await searchWith('DEFERRED', (id) => [remove(id)]),
+    await searchWith('DEFERRED', (id) => [remove(id, 't')]),
+    await searchWith('IMMEDIATE', (id) => ['SET CONSTRAINTS ALL DEFERRED', remove(id)]),
+  ]) {
+    assert.ok(ok);
+    assert.match(
+      warnings.join(),
+      /deferred trigger keep_one.*SET CONSTRAINTS ALL IMMEDIATE before COMMIT/,
+    );
+  }
+  const raced = await searchWith('DEFERRED', (id) => [remove(id), 'SET CONSTRAINTS ALL IMMEDIATE']);
+  assert.equal(raced.violations, 1);
+  assert.deepEqual((await searchWith('IMMEDIATE', () => [remove(1)])).warnings, []);
+  assert.deepEqual(
+    (await searchWith('DEFERRED', () => ['SELECT pg_advisory_xact_lock(1)'])).warnings,
+    [],
+  );
+});
+
+test('the refusal of a migrated table prints statements that simulate its defaults', async (t) => {
+  t.after(() => server.query('DROP TABLE "Order"'));
+  await server.query(`CREATE TABLE "Order" (id serial, "createdAt" timestamp(3) DEFAULT CURRENT_TIMESTAMP,
+    due timestamptz DEFAULT now() + interval '1 day')`);
+  const insert = 'INSERT INTO "Order" DEFAULT VALUES RETURNING "createdAt"::text, due::date::text';
+  const search = (schema?: string) =>
+    assertNoRace({
+      shared: { db: onPostgres(server.url, 'TRUNCATE "Order" RESTART IDENTITY', { schema }) },
+      clients: { A: session(insert) },
+      replay: '',
+    });
+  const message = await search().then(String, (error) => error.message);
+  const statements = message.match(/^ {2}ALTER TABLE .*/gm);
+  assert.equal(statements?.length, 2, message);
+  const { replayed } = await search(statements.join('\n'));
+  assert.equal(replayed?.returned.A, '2030-01-01 00:00:00,2030-01-02');
+  assert.doesNotMatch(
+    JSON.stringify(await server.query(insert)),
+    /2030-01-01/,
+    'Other sessions keep the real time.',
+  );
+});
+
+test(
+  'a connection through PgBouncer is refused with the way forward',
+  needsPgBouncer,
+  async (t) => {
+    const shared = { db: onPostgres(await startPgBouncer(t, server.url), RESET) };
+    await assert.rejects(
+      race({ shared, clients: { A: session(read(1)) } }),
+      /PgBouncer.*direct connection/,
+    );
+  },
+);
