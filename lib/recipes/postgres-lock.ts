@@ -1,8 +1,9 @@
 // A lock with a lease and fencing tokens, on PostgreSQL. Copy this whole file.
 // It is from the course Lease Lab, and is under the MIT licence.
 //
-// It needs Node 20, "type": "module" in package.json (or a compiler that emits
-// CommonJS), and `npm install pg @types/pg` (pg 8.15 or later).
+// It needs Node 20, a compiler target of ES2022, "type": "module" in
+// package.json (unless you emit CommonJS), and `npm install pg @types/pg`
+// (pg 8.15 or later).
 //
 // Run LOCKS_TABLE in a migration. Give the lock a database role of its own,
 // with a timeout, so that a request doesn't take effect long after we have
@@ -47,10 +48,12 @@
 // - To stop the next grant until a transaction of yours has ended, begin that
 //   transaction with the following query, and give up if it fails or returns
 //   no row. It needs the UPDATE privilege on a column of the table. Don't use
-//   FOR SHARE, which would also block your own renewals.
+//   FOR SHARE, which would also block your own renewals. If that process
+//   freezes, the lock stays busy until idle_in_transaction_session_timeout,
+//   which is off by default, so set it for the transaction's role.
 //     SELECT 1 FROM locks WHERE name = $1 AND token = $2 FOR KEY SHARE
 import { randomUUID } from 'node:crypto';
-import { Pool, type PoolConfig } from 'pg';
+import { escapeLiteral, Pool, type PoolConfig } from 'pg';
 
 /** The advisory lock makes it safe for two processes to run this at once. */
 export const LOCKS_TABLE = `
@@ -61,6 +64,7 @@ export const LOCKS_TABLE = `
 /**
  * A renewal that has to wait for a connection can lose the lease. Renewals
  * therefore share their pool with neither your work nor the waiting clients.
+ * If you create the pools yourself, give `holders` the settings below.
  */
 export interface LockPools {
   waiters: Pool;
@@ -71,23 +75,36 @@ export interface LockPools {
 export function createLockPools(
   config: PoolConfig,
 ): LockPools & { end(): Promise<void> } {
-  function createPool(): Pool {
+  function createPool(defaults: PoolConfig): Pool {
     const pool = new Pool({
       max: 2,
       connectionTimeoutMillis: 5000,
       query_timeout: 5000,
       allowExitOnIdle: true,
+      ...defaults,
       ...config,
     });
     // Without this listener, losing an idle connection would end the process.
-    return pool.on('error', (error) => console.error(`Lock pool: ${error}`));
+    return pool.on('error', (error) => log('A connection was lost', error));
   }
-  const [waiters, holders] = [createPool(), createPool()];
+  const waiters = createPool({});
+  // Holders keep their connections, because the server may have none to spare
+  // later. The keepalives stop a firewall from dropping those connections.
+  const holders = createPool({
+    idleTimeoutMillis: 0,
+    keepAlive: true,
+    keepAliveInitialDelayMillis: 30_000,
+  });
   async function end(): Promise<void> {
     await Promise.all([waiters.end(), holders.end()]);
   }
   return { waiters, holders, end };
 }
+
+// At a stricter level, even requests for different locks make each other fail.
+// The statements of one request form one transaction, so this setting affects
+// nothing else, even through PgBouncer.
+const READ_COMMITTED = 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED';
 
 // clock_timestamp() keeps advancing while a statement waits, unlike now().
 const UNTIL = `clock_timestamp() + $3 * interval '1 ms'`;
@@ -95,7 +112,7 @@ const UNTIL = `clock_timestamp() + $3 * interval '1 ms'`;
 // The first grant of a lock inserts its row, and later grants update the row.
 // An owner that retries after a lost reply receives the same token again.
 // Because of SKIP LOCKED, a row that is held FOR KEY SHARE counts as busy.
-const ACQUIRE = `/* acquire */
+const ACQUIRE = `/* acquire */ ${READ_COMMITTED};
   WITH inserted AS (
     INSERT INTO locks (name, owner, token, until) VALUES ($1, $2, 1, ${UNTIL})
     ON CONFLICT (name) DO NOTHING RETURNING token
@@ -109,17 +126,14 @@ const ACQUIRE = `/* acquire */
     ) RETURNING token
   )
   SELECT token FROM inserted UNION ALL SELECT token FROM updated`;
-const RENEW = `/* renew */
+const RENEW = `/* renew */ ${READ_COMMITTED};
   UPDATE locks SET until = ${UNTIL}
   WHERE name = $1 AND owner = $2 AND until > clock_timestamp() RETURNING token`;
-const RELEASE = `/* release */
+const RELEASE = `/* release */ ${READ_COMMITTED};
   UPDATE locks SET until = '-infinity' WHERE name = $1 AND owner = $2`;
 
-const SERIALIZATION_FAILURE = '40001';
-const MAX_ATTEMPTS = 10;
-
 /**
- * Pass the result of `createLockPools`. Each statement has to commit at once,
+ * Pass the result of `createLockPools`. Each request has to commit at once,
  * because a rollback would undo a token that is in use.
  */
 export function postgresLock(
@@ -129,37 +143,44 @@ export function postgresLock(
   const granted = new Set<string>();
   return {
     async acquire(owner, ttlMs) {
+      // We only ask for a lease if we have a connection on which to renew it.
+      if (holders.idleCount === 0) await openConnection(holders);
       const token = await query(waiters, ACQUIRE, [name, owner, ttlMs]);
       if (token !== null) granted.add(owner);
       return token;
     },
     renew: async (owner, ttlMs) =>
       (await query(holders, RENEW, [name, owner, ttlMs])) !== null,
-    // A client whose request has failed also releases, but it isn't a holder.
-    release: (owner) =>
-      query(granted.delete(owner) ? holders : waiters, RELEASE, [name, owner]),
+    release(owner) {
+      const send = (pool: Pool) => query(pool, RELEASE, [name, owner]);
+      // A client whose request has failed also releases, but it isn't a holder.
+      if (!granted.delete(owner)) return send(waiters);
+      // The holders' connection may have died while it was idle.
+      return send(holders).catch(() => send(waiters));
+    },
   };
 }
 
-/** Runs a statement, and returns the token if the statement returned one. */
+/** The callback returns the connection before it can emit an unheard error. */
+function openConnection(pool: Pool): Promise<void> {
+  return new Promise((resolve, reject) =>
+    pool.connect((error, _, done) => (error ? reject(error) : resolve(done()))),
+  );
+}
+
+/** Sends a request, and returns the token if the server returned one. */
 async function query(
   pool: Pool,
   sql: string,
-  values: unknown[],
+  values: (string | number)[],
 ): Promise<number | null> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      const [row] = (await pool.query(sql, values)).rows;
-      // pg returns a bigint as a string, but tokens must compare as numbers.
-      return row ? Number(row.token) : null;
-    } catch (error) {
-      // At the stricter isolation levels, competing statements can fail.
-      const { code } = error as { code?: string };
-      if (code !== SERIALIZATION_FAILURE || attempt === MAX_ATTEMPTS) {
-        throw error;
-      }
-    }
-  }
+  // A request with two statements can't have parameters, so we escape them.
+  const text = sql.replace(/\$(\d)/g, (_, position) =>
+    escapeLiteral(String(values[position - 1])),
+  );
+  const row = [await pool.query(text)].flat().at(-1)?.rows[0];
+  // pg returns a bigint as a string, but tokens must compare as numbers.
+  return row ? Number(row.token) : null;
 }
 
 // The rest of this file works with any server that has these operations.
@@ -259,9 +280,21 @@ export async function withLock<Result>(
     return outcome.value;
   } finally {
     stop();
-    // If the release fails, the lease will expire by itself.
-    await lock.release(owner).catch(() => {});
+    await release(lock, owner);
   }
+}
+
+/** This never throws, because a lease that isn't released expires by itself. */
+async function release(lock: LockService, owner: string): Promise<void> {
+  await lock.release(owner).catch((error) => {
+    log(`The release by ${owner} failed, so the lock may stay busy`, error);
+  });
+}
+
+/** Prints only an error's message or code, as other fields may hold secrets. */
+function log(what: string, error: unknown): void {
+  const { message, code } = Object(error);
+  console.error(`Lock: ${what}: ${message || code || error}`);
 }
 
 /**
@@ -290,11 +323,17 @@ async function waitForLock(
   waitMs: number,
 ): Promise<{ token: number; sentAt: Instant }> {
   const deadline = performance.now() + waitMs;
+  let loggedAt = -Infinity;
   for (;;) {
     const sentAt = now();
     const [reply] = await Promise.allSettled([lock.acquire(owner, ttlMs)]);
     if (reply.status === 'fulfilled' && reply.value !== null) {
-      return { token: reply.value, sentAt };
+      const token = reply.value;
+      if (Number.isSafeInteger(token)) return { token, sentAt };
+      // Above 2 ** 53, several holders' tokens are rounded to the same number.
+      await release(lock, owner);
+      const why = `The lock's counter, ${token}, is not a safe integer.`;
+      throw new LockUnavailableError(why, { cause: new RangeError(why) });
     }
     const leftMs = deadline - performance.now();
     if (leftMs <= 0 && reply.status === 'fulfilled') {
@@ -302,10 +341,14 @@ async function waitForLock(
     }
     if (leftMs <= 0 && reply.status === 'rejected') {
       // The request may have taken the lock, although its reply was lost.
-      await lock.release(owner).catch(() => {});
+      await release(lock, owner);
       throw new LockUnavailableError('The request for the lock failed.', {
         cause: reply.reason,
       });
+    }
+    if (reply.status === 'rejected' && performance.now() - loggedAt >= 60_000) {
+      loggedAt = performance.now();
+      log('A request to acquire failed, and will be retried', reply.reason);
     }
     // The random delay stops waiting clients from all retrying together.
     const delayMs = Math.min(100 + Math.random() * 400, leftMs);

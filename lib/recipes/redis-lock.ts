@@ -12,9 +12,9 @@
 // A lock with a lease and fencing tokens, on Redis. Copy this whole file.
 // It is from the course Lease Lab, and is under the MIT licence.
 //
-// It needs Node 20, "type": "module" in package.json (or a compiler that emits
-// CommonJS), and `npm install ioredis @types/node` (ioredis 5.4.1 or later).
-// Use the lock like this:
+// It needs Node 20, a compiler target of ES2022, "type": "module" in
+// package.json (unless you emit CommonJS), and ioredis 5.4.2 or later
+// (`npm install ioredis @types/node`). Use the lock like this:
 //
 //   const lockClient = createLockClient(url);
 //   const lock = redisLock(lockClient, 'report');
@@ -44,8 +44,7 @@
 // - Tokens can repeat after a failover, and after restoring a backup.
 // - Each name leaves the key token:NAME. Never delete it, because it holds the
 //   counter.
-// - Redis Cluster replies CROSSSLOT unless the name is a hash tag, such as
-//   '{report}'. A cluster's failovers can still repeat tokens.
+// - The lock doesn't work on Redis Cluster, even with a hash tag in its name.
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
 
@@ -57,9 +56,20 @@ export function createLockClient(url: string): Redis {
   const redis = new Redis(url, {
     commandTimeout: 5000, // A request fails if its reply takes longer.
     socketTimeout: 4000, // A connection that has gone silent is replaced.
-    retryStrategy: () => 500, // The default delay can grow to several seconds.
+    retryStrategy(attempt) {
+      // ioredis resends unanswered requests when it has reconnected. After a
+      // longer outage, it could resend an acquire but discard its release.
+      redis.options.autoResendUnfulfilledCommands = attempt === 1;
+      return 500; // The default delay can grow to several seconds.
+    },
   });
-  redis.on('error', (error) => console.error(`Lock client: ${error.message}`));
+  // Every attempt to reconnect emits an error, so we don't log repetitions.
+  const logged = new Set<string>();
+  redis.on('ready', () => logged.clear());
+  redis.on('error', (error) => {
+    if (!logged.has(error.message)) log('The connection failed', error);
+    logged.add(error.message);
+  });
   return redis;
 }
 
@@ -188,9 +198,21 @@ export async function withLock<Result>(
     return outcome.value;
   } finally {
     stop();
-    // If the release fails, the lease will expire by itself.
-    await lock.release(owner).catch(() => {});
+    await release(lock, owner);
   }
+}
+
+/** This never throws, because a lease that isn't released expires by itself. */
+async function release(lock: LockService, owner: string): Promise<void> {
+  await lock.release(owner).catch((error) => {
+    log(`The release by ${owner} failed, so the lock may stay busy`, error);
+  });
+}
+
+/** Prints only an error's message or code, as other fields may hold secrets. */
+function log(what: string, error: unknown): void {
+  const { message, code } = Object(error);
+  console.error(`Lock: ${what}: ${message || code || error}`);
 }
 
 /**
@@ -219,11 +241,17 @@ async function waitForLock(
   waitMs: number,
 ): Promise<{ token: number; sentAt: Instant }> {
   const deadline = performance.now() + waitMs;
+  let loggedAt = -Infinity;
   for (;;) {
     const sentAt = now();
     const [reply] = await Promise.allSettled([lock.acquire(owner, ttlMs)]);
     if (reply.status === 'fulfilled' && reply.value !== null) {
-      return { token: reply.value, sentAt };
+      const token = reply.value;
+      if (Number.isSafeInteger(token)) return { token, sentAt };
+      // Above 2 ** 53, several holders' tokens are rounded to the same number.
+      await release(lock, owner);
+      const why = `The lock's counter, ${token}, is not a safe integer.`;
+      throw new LockUnavailableError(why, { cause: new RangeError(why) });
     }
     const leftMs = deadline - performance.now();
     if (leftMs <= 0 && reply.status === 'fulfilled') {
@@ -231,10 +259,14 @@ async function waitForLock(
     }
     if (leftMs <= 0 && reply.status === 'rejected') {
       // The request may have taken the lock, although its reply was lost.
-      await lock.release(owner).catch(() => {});
+      await release(lock, owner);
       throw new LockUnavailableError('The request for the lock failed.', {
         cause: reply.reason,
       });
+    }
+    if (reply.status === 'rejected' && performance.now() - loggedAt >= 60_000) {
+      loggedAt = performance.now();
+      log('A request to acquire failed, and will be retried', reply.reason);
     }
     // The random delay stops waiting clients from all retrying together.
     const delayMs = Math.min(100 + Math.random() * 400, leftMs);

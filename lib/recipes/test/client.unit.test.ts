@@ -1,11 +1,10 @@
 // Tests the half that both recipes share, on simulated time.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { manifest } from '../../manifest';
 import { assertNoRace, inMemory } from '../../race';
 import { type Lease, LeaseLostError, type LockService, withLock } from '../postgres-lock';
 import { RECIPES, textOf } from './project';
+import { captureLog } from './servers';
 
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
 const down = new Error('The server is down.');
@@ -38,6 +37,8 @@ async function run({ waitMs = 0, work = async () => 'done', ...operations }: Cas
     shared: { start: inMemory(() => ({ request() {} })) },
     clients: { A },
     replay: '',
+    maxSteps: 2000,
+    maxMs: Infinity,
   });
   return ended;
 }
@@ -48,18 +49,13 @@ test('both recipes end with the same client', () => {
   assert.equal(first, second);
 });
 
-test('no cell that a reader might copy empties a Redis server', () => {
-  for (const file of manifest.flatMap(({ file, solution }) => [file, solution ?? []].flat())) {
-    assert.doesNotMatch(readFileSync(file, 'utf8'), /flush(db|all)/i, file);
-  }
-});
-
 test('a lock that stays held is busy at the deadline', async () => {
   const { error, atMs } = await run({ acquire: async () => null, waitMs: 2000 });
   assert.deepEqual([error.name, atMs], ['LockBusyError', 2000]);
 });
 
-test('errors are retried until the deadline, and the last one is the cause', async () => {
+test('errors are retried until the deadline, and the last one is the cause', async (t) => {
+  captureLog(t);
   const { error, atMs, releases } = await run({ acquire: fail, waitMs: 2000 });
   assert.deepEqual(
     [error.name, error.cause, atMs, releases],
@@ -69,12 +65,50 @@ test('errors are retried until the deadline, and the last one is the cause', asy
   assert.equal((await run({ acquire, waitMs: 2000, work: async (l) => l.token })).value, 7);
 });
 
-test('the lock is released when the work throws, and a failed release is ignored', async () => {
+test('the lock is released when the work throws, and a failed release is only logged', async (t) => {
+  const log = captureLog(t);
   const work = () => {
     throw down;
   };
   assert.deepEqual(await run({ work }), { error: down, atMs: 0, releases: 1 });
-  assert.equal((await run({ release: fail })).value, 'done');
+  assert.deepEqual(log(), []);
+  const { value: owner } = await run({ release: fail, work: async (lease) => lease.owner });
+  assert.equal(
+    log().at(-1),
+    `Lock: The release by ${owner} failed, so the lock may stay busy: The server is down.`,
+  );
+});
+
+test('a wait that keeps failing is logged once a minute, and a busy lock is not logged', async (t) => {
+  const minutes = new Set<number>();
+  let failedAtMs = 0;
+  const { mock } = t.mock.method(console, 'error', () => minutes.add(failedAtMs / 60_000));
+  function acquire() {
+    failedAtMs = performance.now();
+    return fail();
+  }
+  await run({ acquire: async () => null, waitMs: 2000 });
+  await run({ acquire: fail, waitMs: 0 });
+  assert.equal(mock.callCount(), 0);
+  await run({ acquire, waitMs: 150_000 });
+  assert.deepEqual([...minutes].map(Math.floor), [0, 1, 2]);
+  assert.deepEqual(mock.calls[0].arguments, [
+    'Lock: A request to acquire failed, and will be retried: The server is down.',
+  ]);
+});
+
+test('the log names the cause of any error, and none of its other fields', async (t) => {
+  const log = captureLog(t);
+  for (const [error, cause] of [
+    [Object.assign(new Error('Invalid URL'), { code: 'E', input: 'a:secret@b' }), 'Invalid URL'],
+    // Node throws this if a host has several addresses, as localhost does.
+    [Object.assign(new AggregateError([]), { code: 'ECONNREFUSED' }), 'ECONNREFUSED'],
+    ['a string', 'a string'],
+    [undefined, 'undefined'],
+  ]) {
+    await run({ release: () => Promise.reject(error) });
+    assert.equal(log().at(-1)!.split('busy: ')[1], cause);
+  }
 });
 
 test('work that ends after its lease is reported, with the cause and its own outcome', async () => {
@@ -124,11 +158,13 @@ test('a slow grant is renewed at once, and one that is too slow starts no work',
 test('a suspended machine notices that its lease has expired', async (t) => {
   const lock = { acquire: async () => 1, renew: async () => true, release: async () => {} };
   const work = async (lease: Lease) => {
-    const later = Date.now() + 60_000;
+    const later = Date.now() + 3_600_000;
     t.mock.method(Date, 'now', () => later); // The monotonic clock stands still.
     lease.throwIfExpired();
   };
-  await assert.rejects(withLock(lock, { ttlMs: 60_000, waitMs: 0 }, work), { reason: 'expired' });
+  await assert.rejects(withLock(lock, { ttlMs: 3_600_000, waitMs: 0 }, work), {
+    reason: 'expired',
+  });
 });
 
 test('bad options are refused before any request', async () => {

@@ -1,54 +1,170 @@
 // The situations that only the recipe for PostgreSQL has to survive.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
 import { countBy, range, times } from 'lodash';
 import { Pool } from 'pg';
 import { startPostgres } from '../../real';
 import { copyRecipe, indentedAfter } from './project';
-import { countingRenewals, needsPgBouncer, startPgBouncer } from './servers';
+import {
+  captureLog,
+  HOUR,
+  NO_TIMEOUTS,
+  needsPgBouncer,
+  startFaultyProxy,
+  startPgBouncer,
+} from './servers';
 
 const { createLockPools, LOCKS_TABLE, postgresLock, withLock } = copyRecipe('postgres-lock');
 const HOLD_ROW = indentedAfter('postgres-lock', 'To stop the next grant').at(-1)!;
-const ONE_ATTEMPT = { ttlMs: 60_000, waitMs: 0 };
-const SHORT = { ttlMs: 3000, waitMs: 0 };
+const ONE_ATTEMPT = { ttlMs: HOUR, waitMs: 0 };
 
 async function start(t: TestContext) {
   const server = await startPostgres();
   const pools: ReturnType<typeof createLockPools>[] = [];
   t.after(() => Promise.all(pools.map((pool) => pool.end())).then(server.end));
   await server.query(LOCKS_TABLE);
-  const lockPools = (url = server.url) =>
-    pools[pools.push(createLockPools({ connectionString: url })) - 1];
-  return { server, lockPools };
+  const lockPools = (connectionString = server.url) =>
+    pools[pools.push(createLockPools({ connectionString, ...NO_TIMEOUTS })) - 1];
+  /** Creates the role that the recipe describes, without its timeout, and returns its URL. */
+  async function createRole() {
+    await server.query(indentedAfter('postgres-lock', 'a database role').join('\n'));
+    await server.query('ALTER ROLE lock_client RESET statement_timeout');
+    const role = { username: 'lock_client', password: 'choose one' };
+    return Object.assign(new URL(server.url), role).href;
+  }
+  return { server, lockPools, createRole };
 }
 
-test("ten jobs that occupy the application's whole pool keep their leases", async (t) => {
-  const { server, lockPools } = await start(t);
-  const [forLocks, forJobs] = [lockPools(), new Pool({ connectionString: server.url })];
-  const job = (i: number) => {
-    const lock = countingRenewals(postgresLock(forLocks, `job ${i}`));
-    return withLock(lock, SHORT, async ({ signal }) => {
-      const connection = await forJobs.connect();
-      await lock.renewals(4, signal).finally(() => connection.release());
-    });
-  };
-  await Promise.all(times(10, job)).finally(() => forJobs.end());
-  assert.deepEqual([forJobs.options.max, forLocks.holders.totalCount], [10, 2]);
+test('a holder can renew and release after the server has run out of connections', async (t) => {
+  const { server, lockPools, createRole } = await start(t);
+  const [url, log] = [await createRole(), captureLog(t)];
+  const ownPools = { waiters: lockPools(url).waiters, holders: lockPools(url).waiters };
+  ownPools.holders.options.idleTimeoutMillis = 0;
+  for (const pools of [lockPools(url), ownPools]) {
+    const lock = postgresLock(pools, 'job');
+    await server.query('ALTER ROLE lock_client CONNECTION LIMIT -1');
+    t.mock.timers.enable({ apis: ['setTimeout'] });
+    await withLock(lock, ONE_ATTEMPT, async ({ owner }) => {
+      await server.query('ALTER ROLE lock_client CONNECTION LIMIT 0');
+      t.mock.timers.tick(60_000); // By default, a pool closes idle connections after 10 s.
+      assert.equal(pools.waiters.totalCount, 0);
+      assert.equal(await lock.renew(owner, HOUR), true);
+    }).finally(() => t.mock.timers.reset());
+    assert.deepEqual(await server.query('SELECT 1 FROM locks WHERE until > now()'), []);
+  }
+  assert.deepEqual(
+    log().filter((line) => line.startsWith('Lock')),
+    [],
+  );
 });
 
-test("clients that wait for a blocked row don't delay another lock's renewals", async (t) => {
+test('no lease is granted without a connection on which to renew it', async (t) => {
+  const { server, lockPools, createRole } = await start(t);
+  const pools = lockPools(await createRole());
+  await pools.waiters.query('SELECT 1');
+  await server.query('ALTER ROLE lock_client CONNECTION LIMIT 1');
+  await assert.rejects(postgresLock(pools, 'job').acquire('a', HOUR), /too many connections/);
+  assert.deepEqual(await server.query('SELECT 1 FROM locks'), []);
+});
+
+test('an error just after a connection has opened does not end the process', async (t) => {
+  const [pools, log] = [(await start(t)).lockPools(), captureLog(t)];
+  pools.holders.once('connect', (client) =>
+    queueMicrotask(() => client.emit('error', new Error('terminated'))),
+  );
+  assert.equal(await postgresLock(pools, 'job').acquire('a', HOUR), 1);
+  assert.deepEqual(log(), ['Lock: A connection was lost: terminated']);
+});
+
+test("a holders' connection that dies while it is idle is replaced, and delays no release", async (t) => {
+  const { server, lockPools } = await start(t);
+  captureLog(t);
+  const proxy = await startFaultyProxy(t, server.url);
+  const [{ waiters }, { holders }] = [lockPools(), lockPools(proxy.url)];
+  const lock = postgresLock({ waiters, holders }, 'job');
+  await lock.acquire('a', HOUR);
+  await lock.release('a');
+  proxy.cut();
+  await once(holders, 'error');
+  assert.deepEqual([await lock.acquire('b', HOUR), holders.idleCount], [2, 1]);
+  proxy.cut(); // This time, the pool hasn't noticed before it sends the request.
+  proxy.setDown(true);
+  await lock.release('b');
+  assert.equal(await postgresLock(lockPools(), 'job').acquire('c', HOUR), 3);
+});
+
+test('the pools have timeouts and keepalives, which the configuration can override', () => {
+  const { waiters, holders } = createLockPools({});
+  for (const { options } of [waiters, holders]) {
+    assert.deepEqual([options.connectionTimeoutMillis, options.query_timeout], [5000, 5000]);
+  }
+  const { keepAlive, keepAliveInitialDelayMillis } = holders.options;
+  assert.deepEqual([keepAlive, keepAliveInitialDelayMillis], [true, 30_000]);
+  const { options } = createLockPools({ max: 9, keepAlive: false }).holders;
+  assert.deepEqual([options.max, options.keepAlive], [9, false]);
+});
+
+test('`end` closes both pools', async (t) => {
+  const pools = createLockPools({ connectionString: (await start(t)).server.url, ...NO_TIMEOUTS });
+  await postgresLock(pools, 'job').acquire('a', HOUR);
+  await pools.end();
+  assert.deepEqual([pools.waiters.ended, pools.holders.ended], [true, true]);
+});
+
+test("ten jobs that occupy the application's whole pool can renew their leases", async (t) => {
+  const { server, lockPools } = await start(t);
+  const [forLocks, forJobs] = [lockPools(), new Pool({ connectionString: server.url })];
+  const connections = await Promise.all(times(10, () => forJobs.connect()));
+  t.after(() => forJobs.end());
+  const job = (i: number) => {
+    const lock = postgresLock(forLocks, `job ${i}`);
+    return withLock(lock, ONE_ATTEMPT, ({ owner }) => lock.renew(owner, HOUR));
+  };
+  const renewed = await Promise.all(times(10, job)).finally(() =>
+    connections.forEach((connection) => connection.release(true)),
+  );
+  assert.deepEqual([countBy(renewed), forLocks.holders.totalCount], [{ true: 10 }, 2]);
+});
+
+test("clients that wait for a blocked row delay neither another lock's renewal nor its release", async (t) => {
   const { server, lockPools } = await start(t);
   const [pools, transaction] = [lockPools(), await server.connect()];
-  await postgresLock(pools, 'blocked').acquire('a', 60_000);
+  const [blocked, lock] = [postgresLock(pools, 'blocked'), postgresLock(pools, 'job')];
+  await blocked.acquire('a', HOUR);
   await transaction.query(`BEGIN; UPDATE locks SET owner = owner`);
-  const lock = countingRenewals(postgresLock(pools, 'job'));
-  let waiters: Promise<unknown>[] = [];
-  await withLock(lock, SHORT, async ({ signal }) => {
-    waiters = times(6, (i) => postgresLock(pools, 'blocked').acquire(`${i}`, 60_000).catch(String));
-    await lock.renewals(2, signal);
-    assert.equal(pools.waiters.waitingCount, 4);
-  }).finally(() => transaction.close());
+  await lock.acquire('a', HOUR);
+  const waiters = times(6, (i) => blocked.acquire(`${i}`, HOUR));
+  assert.equal(await lock.renew('a', HOUR), true);
+  await lock.release('a');
+  assert.equal(pools.waiters.waitingCount, 4);
+  await transaction.close();
   await Promise.all(waiters);
+});
+
+test('different locks do not make each other fail where the default level is serializable', async (t) => {
+  const { server, lockPools } = await start(t);
+  await server.query(`ALTER ROLE course SET default_transaction_isolation = 'serializable'`);
+  const jobs = times(16, (i) => {
+    const pools = lockPools();
+    const errors: unknown[] = [];
+    for (const pool of [pools.waiters, pools.holders]) {
+      pool.on('release', (error) => error && errors.push(error.message));
+    }
+    return { lock: postgresLock(pools, `job ${i}`), errors };
+  });
+  for (const { lock } of jobs) await withLock(lock, ONE_ATTEMPT, async () => {});
+  // Once it knows that the table is small, PostgreSQL reads every row for each request.
+  await server.query('ANALYZE locks');
+  await Promise.allSettled(
+    jobs.map(async ({ lock }) => {
+      for (let call = 0; call < 10; call++) {
+        await withLock(lock, ONE_ATTEMPT, ({ owner }) => lock.renew(owner, HOUR));
+      }
+    }),
+  );
+  assert.deepEqual(countBy(jobs.flatMap(({ errors }) => errors)), {});
+  assert.deepEqual(await server.query('SELECT DISTINCT token FROM locks'), [{ token: 11n }]);
 });
 
 for (const level of ['read committed', 'repeatable read', 'serializable']) {
@@ -59,7 +175,7 @@ for (const level of ['read committed', 'repeatable read', 'serializable']) {
     await Promise.all(pools.map((pool) => pool.waiters.query('SELECT 1')));
     for (const token of range(1, 6)) {
       const replies = await Promise.all(
-        pools.map((pool, i) => postgresLock(pool, 'job').acquire(`${token} ${i}`, 60_000)),
+        pools.map((pool, i) => postgresLock(pool, 'job').acquire(`${token} ${i}`, HOUR)),
       );
       assert.deepEqual(countBy(replies), { [token]: 1, null: 31 });
       await postgresLock(pools[0], 'job').release(`${token} ${replies.indexOf(token)}`);
@@ -68,24 +184,26 @@ for (const level of ['read committed', 'repeatable read', 'serializable']) {
 }
 
 test('clients take turns through PgBouncer in transaction mode', needsPgBouncer, async (t) => {
-  const { server, lockPools } = await start(t);
-  await server.query(indentedAfter('postgres-lock', 'a database role').join('\n'));
-  const asRole = Object.assign(new URL(server.url), {
-    username: 'lock_client',
-    password: 'choose one',
-  });
-  const url = await startPgBouncer(t, asRole.href);
-  const seen: number[] = [];
+  const { server, lockPools, createRole } = await start(t);
+  const url = await startPgBouncer(t, await createRole());
+  await server.query(`ALTER ROLE lock_client SET default_transaction_isolation = 'serializable'`);
+  const seen: unknown[] = [];
   async function client() {
-    const lock = countingRenewals(postgresLock(lockPools(url), 'job'));
-    await withLock(lock, { ...SHORT, waitMs: 60_000 }, async ({ token, signal }) => {
+    const pools = lockPools(url);
+    const lock = postgresLock(pools, 'job');
+    await withLock(lock, { ttlMs: HOUR, waitMs: Infinity }, async ({ token, owner }) => {
       seen.push(token);
-      await lock.renewals(1, signal);
-      seen.push(token);
+      seen.push(await lock.renew(owner, HOUR));
+      // The lock's isolation level doesn't leak to the next user of the connection.
+      const { rows } = await pools.holders.query('SHOW transaction_isolation');
+      seen.push(rows[0].transaction_isolation);
     });
   }
   await Promise.all(times(3, client));
-  assert.deepEqual(seen, [1, 1, 2, 2, 3, 3]);
+  assert.deepEqual(
+    seen,
+    [1, 2, 3].flatMap((token) => [token, true, 'serializable']),
+  );
 });
 
 test('two processes can create the table at the same time', async (t) => {
@@ -98,7 +216,8 @@ test('two processes can create the table at the same time', async (t) => {
   assert.equal(await postgresLock(pools[0], 'job').acquire('a', 1000), 1);
 });
 
-test("a missing table is reported as unavailable, without using the holders' pool", async (t) => {
+test("a missing table is reported as unavailable, without a request on the holders' pool", async (t) => {
+  captureLog(t);
   const { server, lockPools } = await start(t);
   await server.query('DROP TABLE locks');
   const pools = lockPools();
@@ -114,14 +233,14 @@ test("a transaction that holds the lock's row stops the next grant, but not rene
   const { server, lockPools } = await start(t);
   const lock = postgresLock(lockPools(), 'job');
   const transaction = await server.connect();
-  assert.equal(await lock.acquire('a', 60_000), 1);
+  assert.equal(await lock.acquire('a', HOUR), 1);
   await transaction.query('BEGIN');
   assert.equal((await transaction.query(HOLD_ROW, ['job', 1])).length, 1);
-  assert.equal(await lock.renew('a', 60_000), true);
+  assert.equal(await lock.renew('a', HOUR), true);
   await lock.release('a');
-  assert.equal(await lock.acquire('b', 60_000), null);
+  assert.equal(await lock.acquire('b', HOUR), null);
   await transaction.query('COMMIT');
-  assert.equal(await lock.acquire('b', 60_000), 2);
+  assert.equal(await lock.acquire('b', HOUR), 2);
   assert.deepEqual(await transaction.query(HOLD_ROW, ['job', 1]), []);
   await transaction.close();
 });
@@ -130,11 +249,26 @@ test("that transaction can't begin on a snapshot from before the next grant", as
   const { server, lockPools } = await start(t);
   const lock = postgresLock(lockPools(), 'job');
   const transaction = await server.connect();
-  await lock.acquire('a', 60_000);
+  await lock.acquire('a', HOUR);
   await transaction.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
-  await lock.renew('a', 60_000);
+  await lock.renew('a', HOUR);
   await lock.release('a');
-  assert.equal(await lock.acquire('b', 60_000), 2);
+  assert.equal(await lock.acquire('b', HOUR), 2);
   await assert.rejects(transaction.query(HOLD_ROW, ['job', 1]), { code: '40001' });
   await transaction.close();
+});
+
+test('a frozen transaction keeps the lock busy after its lease, until the server ends it', async (t) => {
+  const { server, lockPools } = await start(t);
+  const lock = postgresLock(lockPools(), 'job');
+  const transaction = await server.connect();
+  await lock.acquire('a', HOUR);
+  await transaction.query('BEGIN');
+  await transaction.query(HOLD_ROW, ['job', 1]);
+  await server.query(`UPDATE locks SET until = now() - interval '1 day'`);
+  assert.equal(await lock.acquire('b', HOUR), null);
+  const setting = 'idle_in_transaction_session_timeout';
+  assert.deepEqual(await transaction.query(`SHOW ${setting}`), [{ [setting]: '0' }]);
+  await transaction.query(`SET LOCAL ${setting} = 1`);
+  assert.equal(await withLock(lock, { ttlMs: HOUR, waitMs: Infinity }, async (l) => l.token), 2);
 });

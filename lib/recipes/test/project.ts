@@ -32,7 +32,6 @@ const STRICTEST = {
   erasableSyntaxOnly: true,
   isolatedModules: true,
   module: 'nodenext',
-  target: 'es2022',
   types: [],
   skipLibCheck: true,
 };
@@ -50,7 +49,8 @@ export function createProject(
     symlinkSync(resolve('node_modules', each), join(folder, 'node_modules', each));
   }
   cpSync(`lib/recipes/${name}.ts`, join(folder, `${name}.ts`));
-  const compilerOptions = { ...STRICTEST, verbatimModuleSyntax: type === 'module' };
+  const target = /target of (ES\d+)/.exec(textOf(name))![1];
+  const compilerOptions = { ...STRICTEST, target, verbatimModuleSyntax: type === 'module' };
   const all = {
     'package.json': JSON.stringify({ type }),
     'tsconfig.json': JSON.stringify({ compilerOptions }),

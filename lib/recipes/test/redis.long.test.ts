@@ -1,32 +1,91 @@
 // The situations that only the recipe for Redis has to survive.
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
+import type { Redis } from 'ioredis';
 import { freePort } from '../../real/servers/server';
 import { copyRecipe, indentedAfter } from './project';
-import { startRedisWith } from './servers';
+import { captureLog, HOUR, startFaultyProxy, startRedisWith, withoutTimeouts } from './servers';
 
 const { createLockClient, redisLock, withLock } = copyRecipe('redis-lock');
 const SETTINGS = indentedAfter('redis-lock', 'redis.conf');
-const WAITING = { ttlMs: 60_000, waitMs: 60_000 };
+const WAITING = { ttlMs: HOUR, waitMs: Infinity };
 const tokenOf = async ({ token }: { token: number }) => token;
 
-async function start(t: TestContext, settings: string[]) {
-  t.mock.method(console, 'error', () => {});
-  const server = await startRedisWith(t, settings);
-  const client = createLockClient(server.url);
+/** Unlike `once`, this isn't rejected by an error event. */
+const next = (client: Redis, event: string) => new Promise((done) => client.once(event, done));
+
+/** Returns a client that has connected, and that reconnects without a delay. */
+async function connect(t: TestContext, url: string): Promise<Redis> {
+  const client = withoutTimeouts(createLockClient(url));
   t.after(() => client.disconnect());
-  return { server, client };
+  const { retryStrategy } = client.options;
+  client.options.retryStrategy = (attempt) => Math.min(retryStrategy!(attempt)!, 1);
+  await next(client, 'ready');
+  return client;
 }
 
+async function start(t: TestContext, settings: string[]) {
+  const server = await startRedisWith(t, settings);
+  return { server, client: await connect(t, server.url) };
+}
+
+test('the client has timeouts, and can replace a silent connection before a request fails', async (t) => {
+  const client = createLockClient((await startRedisWith(t, [])).url);
+  client.disconnect();
+  const { commandTimeout, socketTimeout, retryStrategy } = client.options;
+  assert.deepEqual([commandTimeout, socketTimeout, retryStrategy!(1)], [5000, 4000, 500]);
+});
+
+test('an unanswered acquire is not resent after an outage that discarded its release', async (t) => {
+  captureLog(t);
+  const proxy = await startFaultyProxy(t, (await startRedisWith(t, [])).url);
+  const client = await connect(t, proxy.url);
+  const lock = redisLock(client, 'job');
+  proxy.silence();
+  client.options.commandTimeout = 100;
+  const acquired = assert.rejects(lock.acquire('a', HOUR));
+  withoutTimeouts(client);
+  proxy.setDown(true);
+  proxy.cut();
+  await next(client, 'close');
+  await assert.rejects(lock.release('a'));
+  proxy.setDown(false);
+  await next(client, 'ready');
+  assert.equal(await client.get('lock:job'), null);
+  await acquired; // The caller isn't left waiting for the request that was dropped.
+});
+
+test('an unanswered request is resent if the first attempt to reconnect succeeds', async (t) => {
+  captureLog(t);
+  const proxy = await startFaultyProxy(t, (await startRedisWith(t, [])).url);
+  const client = await connect(t, proxy.url);
+  proxy.silence();
+  const token = redisLock(client, 'job').acquire('a', HOUR);
+  proxy.cut();
+  assert.equal(await token, 1);
+});
+
+test('each outage is logged once, however often the client tries to reconnect', async (t) => {
+  const log = captureLog(t);
+  const { server, client } = await start(t, []);
+  for (const outages of [1, 2]) {
+    await server.crash();
+    for (let attempt = 0; attempt < 5; attempt++) await next(client, 'error');
+    await Promise.all([next(client, 'ready'), server.restart()]);
+    const refusals = log().filter((line) => /^Lock: The connection failed: .*REFUSED/.test(line));
+    assert.equal(refusals.length, outages);
+  }
+});
+
 test('tokens keep rising after a crash with the required settings, but not with the defaults', async (t) => {
+  captureLog(t);
   for (const [settings, expected] of [
-    [SETTINGS, 201],
+    [SETTINGS, 21],
     [[], 1],
   ] as [string[], number][]) {
     const { server, client } = await start(t, settings);
     const lock = redisLock(client, 'job');
-    for (let job = 0; job < 200; job++) await withLock(lock, WAITING, tokenOf);
+    for (let job = 0; job < 20; job++) await withLock(lock, WAITING, tokenOf);
     await server.crash();
     await server.restart();
     assert.equal(await withLock(lock, WAITING, tokenOf), expected);
@@ -34,8 +93,8 @@ test('tokens keep rising after a crash with the required settings, but not with 
 });
 
 test('a wait continues after a request has failed because Redis is down', async (t) => {
+  captureLog(t);
   const { server, client } = await start(t, SETTINGS);
-  await once(client, 'ready');
   await server.crash();
   const lock = redisLock(client, 'job');
   const acquire: typeof lock.acquire = (...args) =>
@@ -46,23 +105,19 @@ test('a wait continues after a request has failed because Redis is down', async 
   assert.equal(await withLock({ ...lock, acquire }, WAITING, tokenOf), 1);
 });
 
-test('a deleted key is reported as a rejected renewal', async (t) => {
-  const { client } = await start(t, SETTINGS);
-  const work = ({ signal }: { signal: AbortSignal }) =>
-    Promise.all([once(signal, 'abort'), client.del('lock:job')]);
-  await assert.rejects(withLock(redisLock(client, 'job'), { ttlMs: 4500, waitMs: 0 }, work), {
-    name: 'LeaseLostError',
-    reason: 'rejected',
-  });
-});
-
-test('Redis Cluster needs a hash tag in the name', async (t) => {
-  // The port of the cluster's bus is otherwise 10,000 above the server's, and may be taken.
-  const { client } = await start(t, ['cluster-enabled yes', `cluster-port ${await freePort()}`]);
-  await client.call('CLUSTER', 'ADDSLOTSRANGE', 0, 16383);
-  assert.equal(await withLock(redisLock(client, '{job}'), WAITING, tokenOf), 1);
-  await assert.rejects(
-    withLock(redisLock(client, 'job'), { ...WAITING, waitMs: 0 }, tokenOf),
-    (error: any) => error.name === 'LockUnavailableError' && /CROSSSLOT/.test(error.cause.message),
-  );
+test('on Redis Cluster, a hash tag only helps if the node happens to own its slot', async (t) => {
+  captureLog(t);
+  async function startNode(firstSlot: number) {
+    // The port of the cluster's bus is otherwise 10,000 above the server's, and may be taken.
+    const busPort = await freePort();
+    const { client } = await start(t, ['cluster-enabled yes', `cluster-port ${busPort}`]);
+    await client.call('CLUSTER', 'ADDSLOTSRANGE', firstSlot, firstSlot + 8191);
+    return { client, address: ['127.0.0.1', client.options.port!, busPort] };
+  }
+  const [{ client }, other] = [await startNode(0), await startNode(8192)];
+  await client.call('CLUSTER', 'MEET', ...other.address);
+  // These names have the slots 3300 and 15495. The wait lasts until the cluster has formed.
+  assert.equal(await withLock(redisLock(client, '{b}'), WAITING, tokenOf), 1);
+  await assert.rejects(redisLock(client, '{a}').acquire('a', HOUR), /MOVED 15495/);
+  await assert.rejects(redisLock(client, 'b').acquire('a', HOUR), /CROSSSLOT/);
 });

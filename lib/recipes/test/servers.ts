@@ -1,12 +1,29 @@
 // Servers and network faults that only the recipes' tests need.
-import { EventEmitter, once } from 'node:events';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { delimiter, join } from 'node:path';
 import type { TestContext } from 'node:test';
+import { format } from 'node:util';
+import type { Redis } from 'ioredis';
 import { requireProgram } from '../../real/servers/programs';
 import { createPrivateDirectory, freePort, startServer } from '../../real/servers/server';
-import type { LockService } from '../postgres-lock';
+
+/** No test lasts this long, so a lease only expires if the test makes it expire. */
+export const HOUR = 3_600_000;
+
+/** With these settings, a busy machine can't make a pool's request fail. */
+export const NO_TIMEOUTS = { connectionTimeoutMillis: 0, query_timeout: 0 };
+
+/** Does the same for a Redis client. */
+export function withoutTimeouts(client: Redis): Redis {
+  Object.assign(client.options, {
+    commandTimeout: undefined,
+    socketTimeout: undefined,
+    connectTimeout: 0,
+  });
+  return client;
+}
 
 const pgBouncer = [...process.env.PATH!.split(delimiter), '/usr/sbin']
   .map((folder) => join(folder, 'pgbouncer'))
@@ -49,12 +66,13 @@ auth_file = users.txt`;
 /** Starts a Redis server with these lines in its redis.conf. Its files survive `crash`. */
 export async function startRedisWith(t: TestContext, settings: string[]) {
   const [program, port] = [await requireProgram('redis'), await freePort()];
-  const directory = await createPrivateDirectory(t.name);
+  const name = `Redis on port ${port}`;
+  const directory = await createPrivateDirectory(name);
   const password = crypto.randomUUID();
   const own = [`dir "${directory.path}"`, 'bind 127.0.0.1', `port ${port}`];
   const start = () =>
     startServer({
-      name: t.name,
+      name,
       command: ['sh', '-c', 'printf "%s\\n" "$SETTINGS" > conf; exec "$0" conf', program],
       ready: /Ready to accept connections/,
       env: { LC_ALL: 'C', SETTINGS: [...own, `requirepass ${password}`, ...settings].join('\n') },
@@ -69,38 +87,36 @@ export async function startRedisWith(t: TestContext, settings: string[]) {
   };
 }
 
-/** Starts a proxy whose `silence` makes the open connections drop every reply. New ones still work. */
-export async function startSilentProxy(t: TestContext, url: string) {
+/** Starts a proxy in front of a server, with functions that break its connections. */
+export async function startFaultyProxy(t: TestContext, url: string) {
   const pairs: [client: Socket, server: Socket][] = [];
+  let isDown = false;
   const proxy = createServer((client) => {
-    const server = connect(Number(new URL(url).port), '127.0.0.1');
+    client.on('error', () => {});
+    if (isDown) return void client.once('data', () => client.destroy());
+    const server = connect(Number(new URL(url).port), '127.0.0.1').on('error', () => {});
     client.pipe(server).pipe(client);
-    for (const socket of [client, server]) socket.on('error', () => {});
     pairs.push([client, server]);
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  const cut = () => pairs.flat().forEach((socket) => socket.destroy());
   t.after(() => {
     proxy.close();
-    for (const socket of pairs.flat()) socket.destroy();
+    cut();
   });
   return {
     url: Object.assign(new URL(url), { port: (proxy.address() as AddressInfo).port }).href,
-    silence: () => pairs.forEach(([client, server]) => server.unpipe(client).resume()),
+    /** Makes the open connections drop every request. New connections still work. */
+    silence: () => pairs.forEach(([client, server]) => client.unpipe(server).resume()),
+    /** Closes the open connections. */
+    cut,
+    /** While the proxy is down, it closes each new connection at its first request. */
+    setDown: (value: boolean) => void (isDown = value),
   };
 }
 
-/** Returns the lock, with a function that waits until it has been renewed a number of times. */
-export function countingRenewals(lock: LockService) {
-  const events = new EventEmitter();
-  return {
-    ...lock,
-    async renew(owner: string, ttlMs: number) {
-      const isRenewed = await lock.renew(owner, ttlMs);
-      if (isRenewed) events.emit('renewed');
-      return isRenewed;
-    },
-    async renewals(count: number, signal: AbortSignal) {
-      for (let i = 0; i < count; i++) await once(events, 'renewed', { signal });
-    },
-  };
+/** Hides what a test writes to `console.error`, and returns a function that lists those lines. */
+export function captureLog(t: TestContext): () => string[] {
+  const { mock } = t.mock.method(console, 'error', () => {});
+  return () => mock.calls.map((call) => format(...call.arguments));
 }
