@@ -52,12 +52,8 @@ interface Transaction {
   batch?: Batch;
 }
 
-/** Returns a real ioredis client without a socket. Its commands become requests for the scheduler. */
-export function createClient(process: Process, options: RedisOptions): Redis {
-  return new SimulatedClient(process, options, false).redis;
-}
-
-class SimulatedClient {
+/** Makes a real ioredis client without a socket. Its commands become requests for the scheduler. */
+export class SimulatedClient {
   readonly redis: Redis;
   #link: Link;
   #batch?: Batch;
@@ -73,7 +69,7 @@ class SimulatedClient {
     private readonly process: Process,
     private readonly options: RedisOptions,
     /** Only a duplicate can be closed, since the original may stand in for several real clients. */
-    private readonly isDuplicate: boolean,
+    private readonly isDuplicate = false,
   ) {
     for (const warning of describeIgnoredOptions(options)) process.scheduler.warn(warning);
     this.#link = this.#openLink();
@@ -177,7 +173,7 @@ class SimulatedClient {
         if (!pop || !isNull(reply)) answer(reply);
         else if (this.process.isScheduled) server.block(session(), pop, answer);
         else throw scheduler.refuse(describeUnscheduledPop(raw));
-        if (server.hasWaiters) await server.serveWaiters();
+        if (!server.waiters.isEmpty) await server.waiters.serve();
       },
       deliver: (reply) => {
         link.pending.delete(raw);

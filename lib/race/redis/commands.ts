@@ -81,19 +81,12 @@ export class Catalogue {
 
   constructor(private readonly ask: (command: RawCommand) => Promise<unknown>) {}
 
-  /** Returns whether the server has already been asked about a command. */
-  knows({ name }: RawCommand): boolean {
-    return this.#entries.has(name);
-  }
-
-  /** Asks the server about a command, and remembers the reply. */
-  async learn({ name }: RawCommand): Promise<void> {
-    const reply = await this.ask({ name: 'COMMAND', args: ['INFO', name] });
-    this.#entries.set(name, (decodeReply(reply) as (Entry | null)[])[0]);
-  }
-
   /** Returns undefined if Redis will reject the command for its name or its number of arguments. */
-  factsOf({ name, args }: RawCommand): CommandFacts | undefined {
+  async factsOf({ name, args }: RawCommand): Promise<CommandFacts | undefined> {
+    if (!this.#entries.has(name)) {
+      const reply = await this.ask({ name: 'COMMAND', args: ['INFO', name] });
+      this.#entries.set(name, (decodeReply(reply) as (Entry | null)[])[0]);
+    }
     let entry = this.#entries.get(name);
     const subcommands = entry?.[9] ?? [];
     if (subcommands.length > 0) {

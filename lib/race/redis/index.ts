@@ -2,7 +2,7 @@ import type { Redis, RedisOptions } from 'ioredis';
 import { RaceError } from '../core/errors';
 import { type RaceResource, ReadLog, type Request } from '../core/resource';
 import { loadDriver, parseAddress } from '../node/driver';
-import { createClient } from './client';
+import { SimulatedClient } from './client';
 import type { Driver } from './connections';
 import { RedisInspector } from './inspector';
 import { findUnsupportedOption } from './options';
@@ -50,7 +50,7 @@ export function onRedis(
         };
         const isScheduled = name !== undefined;
         const process = { driver, server, scheduler, submit, openSession, isScheduled };
-        return { handle: createClient(process, options), sessions };
+        return { handle: new SimulatedClient(process, options).redis, sessions };
       };
 
       const log = new ReadLog((request) => request.split(' ').slice(1));
@@ -75,7 +75,7 @@ export function onRedis(
           // A crash ends the client's blocking pops. Its WATCH stays, since a delayed EXEC needs it.
           // No session counts as open, because the fault `disconnects` is only for PostgreSQL.
           const drop = async (): Promise<void> => {
-            for (const session of sessions) server.withdraw(session);
+            for (const session of sessions) server.waiters.remove(session);
           };
           return { handle, sessions: { areOpen: () => false, drop } };
         },

@@ -20,11 +20,11 @@ export class RedisServer {
   /** Is told of each command until the next reset. A command in a transaction has no reply here. */
   onCommand?: (command: RawCommand, reply?: Reply) => void;
   readonly scriptNames = new ScriptNames();
+  readonly waiters: Waiters;
 
   #main!: Redis;
   readonly #connections: Connections;
   readonly #translator: Translator;
-  readonly #waiters: Waiters;
   readonly #spare: Redis[] = [];
   readonly #watches = new Map<string, { connection: Redis; commands: RawCommand[] }>();
   /** A session that its client is closing still runs commands, until one of them would block. */
@@ -43,7 +43,7 @@ export class RedisServer {
     const ask = (command: RawCommand): Promise<unknown> => this.#expect(this.#main, command);
     this.#connections = new Connections(driver, address);
     this.#translator = new Translator(scheduler, (command) => this.#send(this.#main, command), ask);
-    this.#waiters = new Waiters({
+    this.waiters = new Waiters({
       nowMs: () => scheduler.clock.nowMs(),
       typeOf: async (key) => String(await ask({ name: 'TYPE', args: [key] })),
       run: (command) => this.#run(command),
@@ -60,7 +60,7 @@ export class RedisServer {
   async reset(): Promise<void> {
     this.onCommand = undefined;
     for (const session of this.#watches.keys()) await this.drop(session);
-    this.#waiters.clear();
+    this.waiters.clear();
     this.#endings.clear();
     this.#sweptAtMs = this.scheduler.clock.nowMs();
     const [foreign] = await this.#deleteOwnKeys().catch((error: unknown) => {
@@ -119,40 +119,26 @@ export class RedisServer {
   /** Makes a session wait after its pop has found nothing. */
   block(session: string, pop: BlockingPop, answer: (reply: Reply) => void): void {
     const deadlineMs = this.scheduler.clock.nowMs() + pop.timeoutMs;
-    this.#waiters.add({ ...pop, session, deadlineMs, answer });
+    this.waiters.add({ ...pop, session, deadlineMs, answer });
     if (this.#endings.has(session)) this.hangUp(session);
   }
 
   /** Ends a session's wait with the reply for a timeout. */
   timeOut(session: string): void {
-    this.#waiters.remove(session)?.answer({ value: null });
-  }
-
-  get hasWaiters(): boolean {
-    return !this.#waiters.isEmpty;
-  }
-
-  /** Answers the blocking pops that the last command has given something to pop. */
-  serveWaiters(): Promise<void> {
-    return this.#waiters.serve();
+    this.waiters.remove(session)?.answer({ value: null });
   }
 
   /** Handles a client's `disconnect()`, which interrupts a blocking pop. */
   hangUp(session: string): void {
-    const waiter = this.#waiters.remove(session);
+    const waiter = this.waiters.remove(session);
     if (waiter) this.#endings.set(session, 'closed');
     else if (!this.#endings.has(session)) this.#endings.set(session, 'closing');
     waiter?.answer(closedReply());
   }
 
-  /** Ends a session's blocking pop without a reply. */
-  withdraw(session: string): void {
-    this.#waiters.remove(session);
-  }
-
   /** Forgets a session's WATCH and its blocking pop, as Redis does when a connection breaks. */
   async drop(session: string): Promise<void> {
-    this.withdraw(session);
+    this.waiters.remove(session);
     const connection = this.#endWatch(session);
     if (connection) await this.#expect(connection, { name: 'UNWATCH', args: [] });
   }
@@ -181,7 +167,7 @@ export class RedisServer {
       String(keys),
       [...this.#translator.loadedScripts].sort(),
       watches.sort(),
-      this.#waiters.fingerprint(),
+      this.waiters.fingerprint(),
       [...this.#endings].sort(),
     ]);
   }

@@ -65,8 +65,7 @@ export class Translator {
     // PING holds the command's place among the replies of a transaction.
     if ('reply' in command)
       return { commands: [{ name: 'PING', args: [] }], read: () => command.reply };
-    if (!this.#catalogue.knows(command)) await this.#catalogue.learn(command);
-    const facts = this.#catalogue.factsOf(command);
+    const facts = await this.#catalogue.factsOf(command);
     if (!facts) return unchanged(command);
     const { name, args } = command;
     if (isScript(command)) return this.#translateScript(command);
