@@ -1,6 +1,6 @@
 import { Coverage } from './coverage';
 import { RaceError } from './errors';
-import { describeEscapeOfObject, explainEscape } from './escapes';
+import { explainEscape } from './escapes';
 import { formatValue } from './format';
 import { seededRandom, simulateGlobals, START_MS } from './globals';
 import { type Actor, openHost, running } from './host';
@@ -41,12 +41,12 @@ export class Environment implements Scheduler {
     timers: {
       add: () => {
         const what = explainEscape('sets a timer', 'Let it compare clock.nowMs() instead.');
-        throw this.refuse(describeEscapeOfObject(what));
+        throw this.#sharedObject.escape(what);
       },
       clear: () => {},
     },
     warn: (sentence) => this.warn(sentence),
-    escape: (what) => this.refuse(describeEscapeOfObject(what)),
+    escape: (what) => this.refuse(`A shared object ${what}`),
     fail: (cause) =>
       this.stop(new RaceError(`A shared object throws ${formatValue(cause)}`, { cause })),
   };

@@ -46,11 +46,6 @@ export function explainEscape(what: string, advice: string): string {
   return `${what}${describeCaller()}${CANNOT_SCHEDULE} ${advice}`;
 }
 
-/** Returns the error message for a shared object's escape, given the result of `explainEscape`. */
-export function describeEscapeOfObject(what: string): string {
-  return `A shared object ${what}`;
-}
-
 /**
  * Returns the error message for a client that no move of the scheduler could wake.
  *

@@ -1,5 +1,4 @@
 // Turns values into texts that can be compared, so that a search can recognise a state.
-import type { Reply, Request } from './resource';
 
 /** Thrown inside `fingerprint` when it meets something whose state it can't read. */
 const OPAQUE = Symbol('opaque');
@@ -26,11 +25,6 @@ export function fingerprint(root: unknown, constants: unknown[] = []): string | 
     if (error === OPAQUE) return undefined;
     throw error;
   }
-}
-
-/** Returns a text that covers all that a client can learn from a reply, if there is such a text. */
-export function replyFingerprintOf(request: Request, reply: Reply): string | undefined {
-  return request.replyFingerprint ? request.replyFingerprint(reply) : fingerprint(reply);
 }
 
 function write(value: unknown, seen: Map<unknown, number>): string {

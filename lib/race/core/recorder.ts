@@ -16,7 +16,6 @@ export class Recorder {
   readonly inspector?: RunInspector;
   /** The request of the current move, and its step. */
   #sending?: { call: Call; step: RaceStep };
-  #move = '';
   /** The work of describing requests and replies, if the recorder postpones it. */
   #postponed?: (() => void)[];
 
@@ -46,7 +45,6 @@ export class Recorder {
   /** Adds the step for a move that is about to be made. */
   addMove({ name, action }: Move<Client>): void {
     this.#sending = undefined;
-    this.#move = name;
     switch (action.kind) {
       case 'start':
       case 'skew':
@@ -73,8 +71,7 @@ export class Recorder {
   }
 
   /** Adds a request whose reply is lost, and which the driver will send again. */
-  addResent(client: Client, call: Call, isFirstOfMove: boolean): void {
-    const move = isFirstOfMove ? this.#move : '';
+  addResent(move: string, client: Client, call: Call): void {
     this.#addRequest(move, client, call, { fault: 'reply lost', isResent: true });
   }
 

@@ -2,7 +2,7 @@ import { type Call, Client } from './client';
 import type { Environment } from './environment';
 import { RaceError } from './errors';
 import { ConnectionLost } from './faults';
-import { replyFingerprintOf } from './fingerprint';
+import { fingerprint } from './fingerprint';
 import { formatValue } from './format';
 import { START_MS } from './globals';
 import {
@@ -246,7 +246,8 @@ export class Run implements Position<Client> {
   }
 
   #idOfReply(call: Call, reply: Reply): number {
-    const text = replyFingerprintOf(call.request, reply);
+    const { request } = call;
+    const text = request.replyFingerprint ? request.replyFingerprint(reply) : fingerprint(reply);
     const cause = (): string => this.options.observer?.causeOfReply(call) ?? this.path.join(' ');
     return this.environment.coverage.histories.ids.of(text ?? `caused by ${cause()}`);
   }
@@ -270,7 +271,7 @@ export class Run implements Position<Client> {
   async #loseRepliesForResend(client: Client, calls: Call[]): Promise<void> {
     for (const [index, call] of calls.entries()) {
       const attempt: Call = { ...call, fault: 'reply lost' };
-      this.#recorder.addResent(client, attempt, index === 0);
+      this.#recorder.addResent(index === 0 ? this.path.at(-1)! : '', client, attempt);
       await this.#send(client, attempt);
       if (!attempt.reply) break; // A request that has to wait holds up the ones behind it.
     }

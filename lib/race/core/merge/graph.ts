@@ -60,11 +60,6 @@ export class Graph {
     return this.#nodes.size;
   }
 
-  /** Plays the first run, which finds the root. */
-  async open(): Promise<void> {
-    await this.play([]);
-  }
-
   /** Returns the possible moves at a visit. There are none at the end of a run. */
   movesAt(visit: Visit): Move<ClientState>[] {
     return visit.node.happened ? [] : movesAt(this.#positionOf(visit));

@@ -53,7 +53,7 @@ export class MergedSearch {
     const { environment } = this;
     const graph = this.#graph;
     checkProperties(environment.settings);
-    await graph.open();
+    await graph.play([]); // The first run finds the root.
     const walk = (this.#walk = new Walk(graph, environment));
     let firstFailure: Visit | undefined;
     for (let end = await walk.nextEnd(); end; end = await walk.nextEnd()) {
