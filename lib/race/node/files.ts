@@ -12,15 +12,20 @@ const WRITES: Record<string, number> = {
   openFileHandle: 0,
   writeFileUtf8: 0,
   mkdir: 0,
+  mkdtemp: 0,
   rmdir: 0,
   rmSync: 0,
   unlink: 0,
   utimes: 0,
   rename: 1,
   copyFile: 1,
+  cpSyncOverrideFile: 1,
+  cpSyncCopyDir: 1,
   link: 1,
   symlink: 1,
 };
+/** Node 26 also writes through these native classes. Their method `run` gets the path, if there is one. */
+const WRITE_JOBS = ['WriteFileJob', 'CpDirJob'];
 const WRITE_FLAGS = constants.O_WRONLY | constants.O_RDWR | constants.O_CREAT;
 
 /** Where a native `stat` result has the seconds of its four times. The nanoseconds follow each. */
@@ -54,7 +59,14 @@ export class Files {
     const native = nativeFunctions();
     for (const name of Object.keys(WRITES).filter((each) => each in native)) {
       patches.intercept(native, name, (callReal, args) => {
-        if (!name.startsWith('open') || Number(args[1]) & WRITE_FLAGS) this.#noteWrite(name, args);
+        if (!name.startsWith('open') || Number(args[1]) & WRITE_FLAGS)
+          this.#noteWrite(name, args[WRITES[name]]);
+        return callReal();
+      });
+    }
+    for (const name of WRITE_JOBS.filter((each) => each in native)) {
+      patches.intercept(Object(native[name]).prototype, 'run', (callReal, [file]) => {
+        this.#noteWrite(name, file);
         return callReal();
       });
     }
@@ -65,12 +77,12 @@ export class Files {
     }
   }
 
-  #noteWrite(name: string, args: unknown[]): void {
+  #noteWrite(name: string, file: unknown): void {
     const { actor } = running;
     if (!actor) return;
     actor.warn?.(WARNING);
     this.#lastWriteMs = actor.nowMs();
-    const path = resolve(String(args[WRITES[name]]));
+    const path = resolve(String(file));
     this.#writtenAtMs.set(path, this.#lastWriteMs);
     if (name === 'utimes') this.#setExplicitly.add(path);
     else this.#setExplicitly.delete(path);

@@ -12,7 +12,7 @@ const folder = fs.mkdtempSync(join(tmpdir(), 'race-'));
 after(() => fs.rmSync(folder, { recursive: true }));
 
 // Like graceful-fs, this copies the functions before a search starts.
-const { stat, statSync, writeFileSync } = fs;
+const { stat, statSync, writeFile, writeFileSync } = fs;
 
 async function play(work: () => unknown) {
   const A = ({ counter }: Handles) => counter.add().then(work);
@@ -39,6 +39,17 @@ test('a file that a client writes ages in simulated time, however it is read', a
   });
   assert.deepEqual(returned, Array(5).fill(1_234));
   assert.ok(statSync(file).mtimeMs < Date.now() + 1_000);
+});
+
+test('an asynchronous write also gets the simulated time', async () => {
+  const file = join(folder, 'asynchronous');
+  const { returned } = await play(async () => {
+    await sleep(60_000);
+    await fs.promises.writeFile(file, '');
+    await sleep(5);
+    return Date.now() - statSync(file).mtimeMs;
+  });
+  assert.equal(returned, 5);
 });
 
 test('an older file keeps its age, and reading it causes no warning', async () => {
@@ -68,9 +79,13 @@ test('the result warns about every way of writing files', async () => {
   const writes = [
     () => writeFileSync(file, 'text'),
     () => fs.promises.appendFile(file, 'text'),
+    () => promisify(writeFile)(file, 'text'),
     () => promisify(fs.rename)(file, `${file}2`),
     () => fs.rmSync(`${file}2`),
     () => fs.promises.mkdir(file),
+    () => fs.mkdtempSync(join(file, 'temporary')),
+    () => fs.cpSync(file, `${file}3`, { recursive: true }),
+    () => fs.cpSync(__filename, join(folder, 'old')),
   ];
   for (const write of writes) {
     assert.match((await play(write)).warnings, /does not schedule file operations/, `${write}`);
