@@ -1,6 +1,7 @@
 // Combines the grades of one student's notebooks into one result for each exercise.
 import maxBy from 'lodash/maxBy';
 import sumBy from 'lodash/sumBy';
+import uniq from 'lodash/uniq';
 import { basename } from 'node:path';
 import type { ManifestEntry } from '../../../manifest';
 import { EXERCISES, questionsOf } from '../cells';
@@ -58,15 +59,18 @@ export function gradeStudent(work: Findings, rows: Rows, exercises: ManifestEntr
   const notSet = EXERCISES.filter((each) => !exercises.includes(each));
   const mayCount = ({ notebook }: Found): boolean =>
     !notSet.some(({ file }) => basename(notebook).includes(basename(file, '.ipynb')));
+  // The note on a file that can't be graded already says why its exercise is missing.
+  const isExplained = unreadable.filter(mayCount).length >= missing.length;
+  for (const result of isExplained ? missing : []) result.notes = unreadable.map(cannotBeGraded);
   return {
     results,
     points: sumBy(results, ({ grade }) => grade?.points ?? 0),
     of: sumBy(exercises.flatMap(questionsOf), 'points'),
-    notes: [
+    notes: uniq([
       ...unreadable.map(cannotBeGraded),
       ...results.flatMap(({ notes }) => notes),
       ...(missing.length > 0 ? describeUnused(work, rows) : []),
-    ],
+    ]),
     hasError:
       unreadable.some(mayCount) ||
       missing.length === results.length ||

@@ -99,6 +99,11 @@ test('a PDF or a notebook that fails is an error, but an unrelated notebook is n
     true,
     "a can't be graded: it hangs.",
   ]);
+  assert.deepEqual(summaryOf([refused('b', "it's a solution")]), [
+    [undefined],
+    true,
+    "b can't be graded: it's a solution.",
+  ]);
   const right = graded('a', 'passed');
   assert.deepEqual(summaryOf([right, refused('b', "it's empty")]), [
     [10],
