@@ -1,4 +1,5 @@
-// `npm run lint` and `npm run format`. The set-up has already type-checked the TypeScript.
+// `npm run lint` and `npm run format`. The set-up has already type-checked the TypeScript. The
+// linter is oxlint, because typescript-eslint needs an API that TypeScript 7 lacks.
 import { spawnSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { command } from '../commands/command.mjs';
@@ -41,7 +42,7 @@ function checks(): string[][] {
   const forNode = ['--module', 'nodenext', '--types', 'node', '--skipLibCheck'];
   return [
     ['oxlint', '--deny-warnings'],
-    ['knip'],
+    ['knip', '--config', 'lib/course/dev/knip.json'],
     ['prettier', '--check', '.'],
     ...forFiles('.mjs', [...tsc, ...forNode, '--checkJs', '--strict']),
     ...forFiles('.py', ['ruff', 'check', '--config', CONFIG]),
