@@ -5,14 +5,15 @@ import { join, resolve } from 'node:path';
 import { after } from 'node:test';
 
 /** Whatever was written against these commits has to keep working. */
-export const CURRENT_RELEASE = '3557612';
-export const PREVIOUS_RELEASE = '11eaa0b';
+export const FIRST_RELEASE = '11eaa0b';
+export const RECENT_RELEASES = ['3557612', 'f881d29'];
+export const CURRENT_RELEASE = RECENT_RELEASES.at(-1)!;
 
 /** A scratch directory with some parts of the release, and links to others of today's course. */
 export function unpackRelease(
   released: string[],
   current: string[],
-  commit = PREVIOUS_RELEASE,
+  commit = FIRST_RELEASE,
 ): string {
   const directory = mkdtempSync(join(tmpdir(), 'lease-lab-release-'));
   after(() => rmSync(directory, { recursive: true, force: true }));

@@ -9,7 +9,7 @@ import { parseSync } from 'oxc-parser';
 import * as today from '../index';
 import { Types } from '../kernel/types';
 import { manifest } from '../manifest';
-import { CURRENT_RELEASE, unpackRelease } from './release';
+import { RECENT_RELEASES, unpackRelease } from './release';
 
 const parts = ['lib', 'package.json', 'notebooks', 'exercises', 'solutions'];
 const release = unpackRelease(parts, ['node_modules']);
@@ -122,8 +122,10 @@ const REMOVED_CELLS: Record<string, string[]> = {
 test('every released notebook has its file name, and all its cell ids except those removed on purpose', () => {
   const ids = (text: string): string[] => JSON.parse(text).cells.map(({ id }: any) => id);
   const listed = manifest.flatMap(({ file, solution }) => [file, solution]);
-  const latest = unpackRelease(['notebooks', 'exercises', 'solutions'], [], CURRENT_RELEASE);
-  for (const folder of [release, latest]) {
+  const recent = RECENT_RELEASES.map((commit) =>
+    unpackRelease(['notebooks', 'exercises', 'solutions'], [], commit),
+  );
+  for (const folder of [release, ...recent]) {
     for (const directory of ['notebooks', 'exercises', 'solutions']) {
       for (const name of readdirSync(join(folder, directory))) {
         if (!name.endsWith('.ipynb')) continue;

@@ -1,11 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { mergeNotebook } from '../../course/update/merge-notebook.mjs';
-import { unpackRelease } from '../release';
+import { RECENT_RELEASES, unpackRelease } from '../release';
 import { cellsOf, type LessonCell, lessons, readNotebook } from './cells';
-
-/** The releases from which a learner with edited lessons may update. */
-const RELEASES = ['3557612', 'f881d29'];
 
 /**
  * The lock that lesson 19 built in 3557612 has moved into files, and its method `confirm` has a new
@@ -36,7 +33,7 @@ export interface ReleasedLesson {
   codeAfterUpdate(editedIds: string[]): LessonCell[];
 }
 
-export const releasedLessons: ReleasedLesson[] = RELEASES.flatMap((commit) => {
+export const releasedLessons: ReleasedLesson[] = RECENT_RELEASES.flatMap((commit) => {
   const directory = unpackRelease(['notebooks'], [], commit);
   return lessons
     .filter(({ file }) => existsSync(join(directory, file)))

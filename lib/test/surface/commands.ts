@@ -1,4 +1,4 @@
-// The commands of release 0.3.0, with their flags and exit codes. commands.long.test.ts holds today's
+// The commands of the latest release, with their flags and exit codes. commands.long.test.ts holds today's
 // commands to this table, and released-commands.long.test.ts holds the table to the release itself.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { compileRelease, CURRENT_RELEASE, PREVIOUS_RELEASE } from '../release';
+import { compileRelease, FIRST_RELEASE, RECENT_RELEASES } from '../release';
 import { compareTypes } from './compare-types';
 
 /** The public modules are browser.ts, page.ts, and the index.ts of lib and of each directory but tests. */
@@ -16,10 +16,12 @@ function changesSince(commit: string): string[] {
   return compareTypes(modules.map((file) => [join(dist, file), resolve('lib/dist', file)]));
 }
 
-test('every name and type of the current release is unchanged, apart from additions', () => {
-  assert.deepEqual(changesSince(CURRENT_RELEASE), []);
-});
+for (const commit of RECENT_RELEASES) {
+  test(`every name and type of release ${commit} is unchanged, apart from additions`, () => {
+    assert.deepEqual(changesSince(commit), []);
+  });
+}
 
-test('the only change of a type since the previous release is the documented one', () => {
-  assert.deepEqual(changesSince(PREVIOUS_RELEASE), ['World.always has become optional.']);
+test('the only change of a type since the first release is the documented one', () => {
+  assert.deepEqual(changesSince(FIRST_RELEASE), ['World.always has become optional.']);
 });

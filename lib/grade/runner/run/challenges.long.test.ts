@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test, { type TestContext } from 'node:test';
+import { RECENT_RELEASES } from '../../../test/release';
 import { mergeNotebook } from '../../../course/update/merge-notebook.mjs';
 import { challengeOf, solutionOf } from '../../test/challenge-cells';
 import { EXERCISES } from '../cells';
@@ -60,17 +61,20 @@ test("an answer's cell is still graded if it also runs a challenge's check", asy
   assert.equal((await gradeOf(t, notebook)).points, 3);
 });
 
-for (const { number, file, solution } of EXERCISES) {
-  test(`exercise ${number}, solved in release 0.3.0, keeps full marks after an update`, async (t) => {
-    const read = (commit: string, name: string) => JSON.parse(committed(commit, name));
-    const answers = parseNotebook(committed('3557612', solution!)).cells;
-    const mine = read('3557612', file);
-    for (const cell of mine.cells) {
-      if (cell.cell_type === 'code') cell.source = answers.find(({ id }) => id === cell.id)!.source;
-    }
-    const { notebook, notes } = mergeNotebook(read('3557612', file), mine, read('HEAD', file));
-    assert.deepEqual(notes, []);
-    const { points, of } = await gradeOf(t, JSON.stringify(notebook));
-    assert.equal(points, of);
-  });
+for (const release of RECENT_RELEASES) {
+  for (const { number, file, solution } of EXERCISES) {
+    test(`exercise ${number}, solved in release ${release}, keeps full marks after an update`, async (t) => {
+      const read = (commit: string, name: string) => JSON.parse(committed(commit, name));
+      const answers = parseNotebook(committed(release, solution!)).cells;
+      const mine = read(release, file);
+      for (const cell of mine.cells) {
+        if (cell.cell_type === 'code')
+          cell.source = answers.find(({ id }) => id === cell.id)!.source;
+      }
+      const { notebook, notes } = mergeNotebook(read(release, file), mine, read('HEAD', file));
+      assert.deepEqual(notes, []);
+      const { points, of } = await gradeOf(t, JSON.stringify(notebook));
+      assert.equal(points, of);
+    });
+  }
 }
