@@ -1,3 +1,6 @@
+// Cells run in this thread, while a second thread (kernel.ts) replies to Jupyter. execute.ts compiles
+// a cell, checks its types and runs it. Libraries use the symbols Jupyter.display, Jupyter.progress
+// and Jupyter.stopSignal, which are described here and in display.ts.
 import { existsSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';

@@ -1,5 +1,10 @@
 // Every command of the course. `npm run NAME` calls run.mjs, which looks the name up here, installs
-// what the command needs, and runs it. README.md, in the directory above, says how to add a command.
+// what the command needs with the modules in setup/, and runs it. It compiles lib after a source has
+// changed, and checks types only for the maintainers' commands. The .mjs files are plain JavaScript
+// because they run before anything is installed. update/ needs only Node and git, so that it works in
+// an old or broken course.
+//
+// To add a command, list it here, in package.json, and in the README of the directory above.
 
 /**
  * @typedef {object} Command

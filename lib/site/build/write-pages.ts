@@ -1,3 +1,4 @@
+// Writes the pages. This file runs in Node, and client/entries/notebook.ts is the browser's start.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { questions } from '../../grade/questions';
