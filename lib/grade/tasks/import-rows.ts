@@ -1,4 +1,5 @@
 // Lesson 03's task: an import loop that lets the watchdog run, and stops when its signal is aborted.
+import range from 'lodash/range';
 import { timeline } from '../../show/timeline';
 import { FakeClock } from '../../sim/clock';
 import { seconds } from '../../sim/narrate';
@@ -15,13 +16,26 @@ export type ImportRowsAnswer = (
   signal: AbortSignal,
 ) => unknown;
 
-const ROWS = Array.from({ length: 30 }, (_, index) => `row ${index + 1}`);
 const ROW_MS = 1_000;
 const LEASE_MS = 10_000;
 const RENEW_EVERY_MS = 3_000;
 const MAX_DRAWN_STEPS = 9;
 
-/** Checks lesson 03's `importRows` in an import whose renewals succeed, and in two where one fails. */
+/** The size of an import, and the second at which a renewal fails, if one does. */
+interface Import {
+  rowCount: number;
+  failsAtSecond?: number;
+}
+
+/** This is a prime number, so that batches of any size leave a remainder. */
+const USUAL_ROWS = 13;
+const COMPLETE: Import[] = [USUAL_ROWS, 101, 1, 0].map((rowCount) => ({ rowCount }));
+const ABORTED: Import[] = [...range(3, USUAL_ROWS), 1, 2].map((failsAtSecond) => ({
+  rowCount: USUAL_ROWS,
+  failsAtSecond,
+}));
+
+/** Checks lesson 03's `importRows` in imports of several sizes, and with a failure after each row. */
 export const checkImportRows = task<ImportRowsAnswer>(
   [
     'A timer can fire only when your function gives control back to the event loop. The watchdog is a timer, so `signal` can also change only at those moments.',
@@ -30,24 +44,28 @@ export const checkImportRows = task<ImportRowsAnswer>(
   ],
   async (importRows) => {
     requireFunction(importRows);
-    for (const failingRenewal of [Infinity, 1, 2]) {
-      const failure = await tryImport(importRows, failingRenewal);
+    for (const each of [...COMPLETE, ...ABORTED]) {
+      const failure = await tryImport(importRows, each);
       if (failure) return failure;
     }
     return passed(
-      `Your function imported ${ROWS.length} rows in order while the watchdog kept the lease valid. In two more runs a renewal failed, and your function imported no row after that.`,
+      `Your function completed ${COMPLETE.length} imports of different sizes while the watchdog kept the lease valid. In ${ABORTED.length} more runs a renewal failed, each time at a different moment, and your function imported no row after that.`,
     );
   },
 );
 
-/** Runs one import, and returns a verdict if it goes wrong. Renewals are numbered from 1. */
+/** Runs one import, and returns a verdict if it goes wrong. */
 async function tryImport(
   answer: ImportRowsAnswer,
-  failingRenewal: number,
+  { rowCount, failsAtSecond = Infinity }: Import,
 ): Promise<Verdict | undefined> {
-  const run = new ImportRun(failingRenewal);
+  const rows = range(rowCount).map((index) => `row ${index + 1}`);
+  const failsAtMs = failsAtSecond * 1_000;
+  const run = new ImportRun(rows, failsAtMs);
   const ending = await simulate(run.clock, async (timers) => {
     const watchdog = timers.add(() => run.renew() || watchdog.close(), RENEW_EVERY_MS, true);
+    // The first renewal may come early, so that a later one is due at the moment of the failure.
+    watchdog.dueAtMs = failsAtMs % RENEW_EVERY_MS || RENEW_EVERY_MS;
     const importRow = (row: string): void => {
       run.importRow(row);
       // Immediates aren't simulated, but Node fires a timer that is due before it runs the next ones.
@@ -56,7 +74,7 @@ async function tryImport(
       });
     };
     try {
-      await answer([...ROWS], importRow, run.controller.signal);
+      await answer([...rows], importRow, run.controller.signal);
       run.returned();
     } finally {
       watchdog.close();
@@ -65,8 +83,14 @@ async function tryImport(
   run.finish(ending);
   if (!run.problem) return undefined;
   const title = run.steps.length > MAX_DRAWN_STEPS ? 'The end of the run' : '';
-  const rows = run.steps.slice(-MAX_DRAWN_STEPS);
-  return failed(run.problem, timeline({ rows }, { title, lanes: ['lock', 'A'], times: true }));
+  const size = rowCount === 1 ? 'one row' : `${rowCount || 'no'} rows`;
+  return failed(
+    rowCount === USUAL_ROWS ? run.problem : `${run.problem} This import had ${size}.`,
+    timeline(
+      { rows: run.steps.slice(-MAX_DRAWN_STEPS) },
+      { title, lanes: ['lock', 'A'], times: true },
+    ),
+  );
 }
 
 /** The lease and the imported rows of one run, which is recorded up to its first problem. */
@@ -79,8 +103,12 @@ class ImportRun {
   private renewals = 0;
   private expiresAtMs = 0;
   private firstRowOfStep = 1;
+  private hasReturnedEarly = false;
 
-  constructor(private readonly failingRenewal: number) {
+  constructor(
+    private readonly rows: string[],
+    private readonly failsAtMs: number,
+  ) {
     this.record({ to: 'lock', says: 'acquires the lock', ...this.extendLease() });
   }
 
@@ -88,7 +116,7 @@ class ImportRun {
   renew(): boolean {
     if (this.problem) return false;
     this.renewals += 1;
-    if (this.renewals === this.failingRenewal || this.clock.nowMs() >= this.expiresAtMs) {
+    if (this.clock.nowMs() >= Math.min(this.failsAtMs, this.expiresAtMs)) {
       const aside = 'and the watchdog aborts the signal';
       this.record({ to: 'lock', says: 'fails to renew the lease', aside, refused: true });
       this.controller.abort();
@@ -104,9 +132,12 @@ class ImportRun {
   }
 
   importRow(row: string): void {
+    if (this.hasReturnedEarly) {
+      this.problem = `Your function returned ${this.progress()}, while the rest of its work was still running. Await all the work that it starts.`;
+    }
     // Throwing ends a loop that would otherwise never stop.
     if (this.problem) throw new Error('The check has ended this import.');
-    const expected = ROWS[this.imported];
+    const expected = this.rows[this.imported];
     if (row !== expected || !expected) {
       const next = expected ? `the next row was ${quoteValue(expected)}` : 'no row was left';
       return this.fail(
@@ -117,7 +148,7 @@ class ImportRun {
     if (this.controller.signal.aborted) {
       return this.fail(
         { to: 'storage', says: `imports ${row}`, violation: 'The signal has been aborted.' },
-        `A renewal failed and the watchdog aborted \`signal\`, but your function still imported ${row}. It has to stop, because the client can no longer rely on its lease.`,
+        `A renewal failed and the watchdog aborted \`signal\`, but your function still imported ${row}. The signal can be aborted during any wait, and your function then has to stop, because the client can no longer rely on its lease.`,
       );
     }
     this.imported += 1;
@@ -138,17 +169,19 @@ class ImportRun {
 
   /** Records a problem if the answer has returned too early. */
   returned(): void {
-    if (this.controller.signal.aborted || this.imported === ROWS.length) return;
+    if (this.problem || this.controller.signal.aborted || this.imported === this.rows.length)
+      return;
+    this.hasReturnedEarly = true;
     this.fail(
       { says: 'returns', isEvent: true, violation: 'The import is incomplete.' },
-      `Your function returned after importing ${this.imported} of the ${ROWS.length} rows, although \`signal\` had not been aborted. It must import every row, and await any work that it starts.`,
+      `Your function returned ${this.progress()}, although \`signal\` had not been aborted. It must import every row.`,
     );
   }
 
   /** Records a problem if the answer hung or threw an unexpected error. */
   finish({ kind, value }: Ending): void {
     const isAborted = this.controller.signal.aborted;
-    const progress = `after importing ${this.imported} of the ${ROWS.length} rows`;
+    const progress = this.progress();
     if (kind === 'hung') {
       this.fail(
         { says: 'is still waiting', isEvent: true, violation: 'The import never ends.' },
@@ -161,6 +194,10 @@ class ImportRun {
         `Your function threw ${quote(value)}${where}, ${progress}.`,
       );
     }
+  }
+
+  private progress(): string {
+    return `after importing ${this.imported} of the ${this.rows.length} rows`;
   }
 
   private extendLease(): Partial<TraceRow> {

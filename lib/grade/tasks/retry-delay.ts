@@ -55,7 +55,7 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
       const [meanWasted, meanMs] = [meanBy(runs, wasted), meanBy(runs, totalMs)];
       if (meanWasted > maxWasted) {
         return failed(
-          `With ${clients} clients, each client wasted ${tenths(meanWasted)} attempts on average, and the limit is ${maxWasted}. The clients retry too close together, so most of their writes are rejected again.`,
+          `With ${clients} clients, each client wasted ${tenths(meanWasted)} attempts on average, and the limit is ${maxWasted}. ${explain(retryDelayMs, maxWasted, () => true)}`,
           draw(
             runs.find((run) => wasted(run) > maxWasted)!,
             clients,
@@ -65,8 +65,10 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
       if (meanMs > maxMs) {
         const slowRun = runs.find((run) => totalMs(run) > maxMs)!;
         const longest = maxBy(slowRun, ({ delayMs = 0 }) => delayMs)!;
+        // A few clients would finish in time with short delays, however similar those are.
+        const isNarrow = (min: number, max: number): boolean => clients > 3 && min > 0.75 * max;
         return failed(
-          `With ${clients} clients, the last write succeeded after ${tenths(meanMs / 1_000)} s on average, and the limit is ${maxMs / 1_000} s. The row is idle for most of that time, because the delays are too long or too similar. In one run, a client waited ${tenths(longest.delayMs! / 1_000)} s after failure number ${longest.failures + 1}.`,
+          `With ${clients} clients, the last write succeeded after ${tenths(meanMs / 1_000)} s on average, and the limit is ${maxMs / 1_000} s. ${explain(retryDelayMs, longest.failures + 1, isNarrow)}`,
           draw(slowRun, clients),
         );
       }
@@ -77,6 +79,26 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
     return passed(`On average over ${TRIALS} runs, ${results.join(', and ')}.`);
   },
 );
+
+/** Says what is wrong with the delays that the answer chooses after this many failures. */
+function explain(
+  retryDelayMs: RetryDelayMsAnswer,
+  failures: number,
+  isNarrow: (min: number, max: number) => boolean,
+): string {
+  const delays = withSeededRandom(() =>
+    Array.from({ length: TRIALS }, () => retryDelayMs(failures)),
+  );
+  const [min, max] = [Math.min(...delays), Math.max(...delays)];
+  const when = `After failure number ${failures}`;
+  if (min === max) {
+    return `${when}, every client gets the same delay of ${whole(min)} ms. Clients that are rejected together therefore retry together, however long they wait.`;
+  }
+  const cause = isNarrow(min, max)
+    ? `That range is too narrow to separate so many attempts of ${ATTEMPT_MS} ms each, so the clients keep colliding.`
+    : 'The row is idle for most of the time, because the delays are too long.';
+  return `${when}, the delays were between ${whole(min)} and ${whole(max)} ms. ${cause}`;
+}
 
 /** Returns the attempts of one run, in the order of their writes. */
 function compete(clients: number, retryDelayMs: RetryDelayMsAnswer): Attempt[] {
@@ -130,7 +152,7 @@ function draw(run: Attempt[], clients: number): Shown {
     .map(({ client, writesAtMs, delayMs }): TraceRow => {
       const step = { atMs: Math.round(writesAtMs), who: 'ABC'[drawn.indexOf(client)], to: 'row' };
       if (delayMs === undefined) return { ...step, says: 'writes successfully' };
-      const aside = `and waits ${formatNumber(Math.round(delayMs))} ms`;
+      const aside = `and waits ${whole(delayMs)} ms`;
       return { ...step, says: 'is rejected', aside, refused: true };
     });
   const title =
@@ -140,4 +162,5 @@ function draw(run: Attempt[], clients: number): Shown {
   return timeline({ rows }, title);
 }
 
+const whole = (number: number): string => formatNumber(Math.round(number));
 const tenths = (number: number): string => formatNumber(Math.round(number * 10) / 10);

@@ -32,6 +32,29 @@ const byTime =
     }
   };
 
+/** Returns a loop that imports a batch of rows between two waits. */
+const batches =
+  (sizeFor: (rowCount: number) => number): Answer =>
+  async (rows, importRow, signal) => {
+    const size = sizeFor(rows.length);
+    for (let start = 0; start < rows.length && !signal.aborted; start += size) {
+      rows.slice(start, start + size).forEach(importRow);
+      await wait(0);
+    }
+  };
+
+/** Returns a loop over the complete batches of three, which passes the remaining rows to `finish`. */
+const fullBatches =
+  (finish: Answer): Answer =>
+  async (rows, importRow, signal) => {
+    while (rows.length >= 3) {
+      if (signal.aborted) return;
+      rows.splice(0, 3).forEach(importRow);
+      await wait(0);
+    }
+    await finish(rows, importRow, signal);
+  };
+
 const RIGHT: Record<string, Answer> = {
   'the model answer': loop(() => wait(0)),
   'a long wait': loop(() => wait(7_000)),
@@ -41,6 +64,16 @@ const RIGHT: Record<string, Answer> = {
   'scheduler.yield': loop(() => scheduler.yield()),
   'a wait after every fifth row': loop((done) => done % 5 === 0 && wait(0)),
   'an immediate after every ninth row': loop((done) => done % 9 === 0 && immediate()),
+  'batches of three': batches(() => 3),
+  'batches of nine': batches(() => 9),
+  'batches of three, and then single rows': fullBatches(loop(() => wait(0))),
+  async 'a wait before each row'(rows, importRow, signal) {
+    for (const row of rows) {
+      await wait(0);
+      if (signal.aborted) break;
+      importRow(row);
+    }
+  },
   'a wait timed by Date.now': byTime(
     () => Date.now(),
     () => wait(0),
@@ -78,7 +111,10 @@ const ignoresSignal: Answer = (rows, importRow) =>
 const EXPIRED = /lease expired while your function was importing row 10,/;
 
 const WRONG: Record<string, [Answer, RegExp]> = {
-  'doing nothing': [async () => {}, /returned after importing 0 of the 30 rows/],
+  'doing nothing': [
+    async () => {},
+    /returned after importing 0 of the 13 rows.* import every row\.$/,
+  ],
   'a synchronous loop': [(rows, importRow) => rows.forEach(importRow), EXPIRED],
   'a resolved promise': [loop(() => Promise.resolve()), EXPIRED],
   'process.nextTick': [loop(() => new Promise((done) => process.nextTick(done))), EXPIRED],
@@ -109,11 +145,39 @@ const WRONG: Record<string, [Answer, RegExp]> = {
   ],
   'forEach with an async callback': [
     (rows, importRow) => rows.forEach((row) => void wait(0).then(() => importRow(row))),
-    /returned after importing 0 .* await any work/,
+    /returned after importing 0 .* was still running\. Await/,
   ],
   'leaving out the last row': [
     (rows, ...rest) => loop(() => wait(0))(rows.slice(0, -1), ...rest),
-    /importing 29 of the 30/,
+    /importing 12 of the 13 rows.* import every row\.$/,
+  ],
+  'dropping an incomplete batch': [fullBatches(() => {}), /importing 12 of the 13 rows/],
+  'ignoring the signal in an incomplete batch': [
+    fullBatches((rows, importRow) => rows.forEach(importRow)),
+    /still imported row 13\./,
+  ],
+  'testing the signal before every third row': [
+    async (rows, importRow, signal) => {
+      for (const [index, row] of rows.entries()) {
+        if (index % 3 === 0 && signal.aborted) return;
+        importRow(row);
+        await wait(0);
+      }
+    },
+    /still imported row 5\./,
+  ],
+  'ten batches, however many rows there are': [
+    batches((rowCount) => Math.ceil(rowCount / 10)),
+    /importing row 10, .* This import had 101 rows\./,
+  ],
+  'assuming that there is a first row': [
+    async (rows, importRow, signal) => {
+      do {
+        importRow(rows.shift()!);
+        await wait(0);
+      } while (rows.length > 0 && !signal.aborted);
+    },
+    /passed `undefined` .* no row was left.* This import had no rows\./,
   ],
   'an endless loop on one row': [
     (rows, importRow) => {

@@ -24,19 +24,37 @@ const RIGHT: Record<string, Answer> = {
 };
 
 const IN_STEP =
-  /With 50 clients, each client wasted 24\.5 attempts on average, and the limit is 12/;
+  /With 50 clients, each client wasted 24\.5 attempts on average, and the limit is 12\. .* every client gets the same delay.* however long they wait\.$/;
 
 const WRONG: Record<string, [Answer, RegExp]> = {
   'no jitter': [(n) => 100 * 2 ** n, IN_STEP],
   'no delay': [() => 0, IN_STEP],
   'a constant': [() => 500, IN_STEP],
-  'tiny jitter': [(n) => Math.min(10_000, 100 * 2 ** n) + Math.random() * 10, IN_STEP],
-  'a short range that never grows': [() => Math.random() * 100, /wasted 17\.\d attempts/],
+  'tiny jitter': [
+    (n) => Math.min(10_000, 100 * 2 ** n) + Math.random() * 10,
+    /wasted 24\.5 attempts.* between 10,000 and 10,010 ms\. That range is too narrow/,
+  ],
+  'a short range that never grows': [
+    () => Math.random() * 100,
+    /wasted 17\.\d attempts.* between \d and \d+ ms\. That range is too narrow/,
+  ],
   'jitter that never grows': [
     (n) => Math.min(10_000, 100 * 2 ** n) + Math.random() * 100,
-    /With 50 clients, the last write .* the limit is 90 s.* waited 10\.1 s after failure number \d+/,
+    /With 50 clients, the last write .* the limit is 90 s.* between 10,00\d and 10,\d+ ms\. That range is too narrow/,
   ],
-  'a huge delay': [() => Math.random() * 60_000, /With 3 clients, .* the limit is 3 s/],
+  'a huge delay': [
+    () => Math.random() * 60_000,
+    /With 3 clients, .* the limit is 3 s.* delays are too long/,
+  ],
+  'long delays without jitter': [(n) => 1_000 * 2 ** n, /With 3 clients, .* gets the same delay/],
+  'a long delay with a little jitter': [
+    () => 5_000 + Math.random() * 500,
+    /With 3 clients, .* delays are too long/,
+  ],
+  'a range that grows too quickly': [
+    (n) => Math.random() * 10 * 10 ** n,
+    /With 50 clients, .* delays are too long/,
+  ],
 };
 
 for (const [name, answer] of Object.entries(RIGHT)) {

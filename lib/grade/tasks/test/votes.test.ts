@@ -28,9 +28,27 @@ const inTurn =
     return votesIn(replies);
   };
 
+/** Returns an answer that stops waiting as soon as the replies so far satisfy `isEnough`. */
+const until =
+  (isEnough: (votes: number, failures: number) => boolean): Answer =>
+  (nodes, value) =>
+    new Promise((resolve) => {
+      const replies: unknown[] = [];
+      const add = (reply: unknown): void => {
+        const votes = votesIn([...replies, reply]);
+        if (isEnough(votes, replies.push(reply) - votes)) resolve(votes);
+      };
+      for (const node of nodes) void within(50)(node, value).then(add);
+    });
+
 const RIGHT: Record<string, Answer> = {
   'the model answer': together(within(50)),
   'a timeout of 10 ms': together(within(10)),
+  'a deadline of 10 ms that starts before the requests'(nodes, value) {
+    const deadline = wait(10);
+    return together((node) => Promise.race([caught(node, value), deadline]))(nodes, value);
+  },
+  'counting the replies as they arrive': until((votes, failures) => votes + failures === 5),
   'one request after another': inTurn(within(50)),
   async allSettled(nodes, value) {
     const results = await Promise.allSettled(nodes.map((node) => uncaught(node, value)));
@@ -48,6 +66,13 @@ const RIGHT: Record<string, Answer> = {
       replies.push(await Promise.race([request, wait(50)]));
     }
     return votesIn(replies);
+  },
+  async 'timeouts in turn, from the last node to the first'(nodes, value) {
+    let votes = 0;
+    for (const request of nodes.map((node) => caught(node, value)).toReversed()) {
+      votes += (await Promise.race([request, wait(50)])) ? 1 : 0;
+    }
+    return votes;
   },
   'AbortSignal.timeout': together(
     (node, value) =>
@@ -67,6 +92,8 @@ const RIGHT: Record<string, Answer> = {
   ),
 };
 
+const NOT_AWAITED = /returned 0 instead of 5\. It returned without waiting for any reply/;
+
 const WRONG: Record<string, [Answer, RegExp]> = {
   'doing nothing': [async () => {}, /returned `undefined`, but it must return the number/],
   'a constant': [async () => 5, /returned 5 instead of 3\. It asked 0 of the 5 nodes/],
@@ -81,13 +108,61 @@ const WRONG: Record<string, [Answer, RegExp]> = {
     together(within(50, caught, 'late'), (replies) => replies.filter(Boolean).length),
     /one node hung, your function returned 5 instead of 4/,
   ],
-  'no timeout': [together(caught), /one node hung, your function never returned/],
+  'no timeout': [together(caught), /one node hung, your function never returned\. Wait at most/],
   'no catch': [together(uncaught), /had crashed, your function threw `Error: node 2 is down`/],
   'one timeout that discards all votes': [
     (nodes, value) => Promise.race([together(caught)(nodes, value), wait(50, 0)]),
     /one node hung, your function returned 0 instead of 4.* whatever happens at the other nodes/,
   ],
   'a timeout of 5 ms': [together(within(5)), /returned 2 instead of 5.* may need 10 ms/],
+  'timeouts of 5 ms, in turn': [inTurn(within(5)), /returned 2 instead of 5.* may need 10 ms/],
+  'a timeout of 9 ms': [together(within(9)), /returned 4 instead of 5.* may need 10 ms/],
+  'a timeout of 60 ms': [together(within(60)), /waited for 60 ms/],
+  'requests in turn, for 150 ms in total': [
+    (nodes, value) => {
+      const deadline = wait(150);
+      return inTurn((node) => Promise.race([within(50)(node, value), deadline]))(nodes, value);
+    },
+    /four nodes hung, your function returned 0 instead of 1\. It returned before node 5 had replied/,
+  ],
+  'stopping at a majority': [
+    until((votes, failures) => votes === 3 || votes + failures === 5),
+    /returned 3 instead of 5\. It returned before node 4 had replied/,
+  ],
+  'stopping when a majority is impossible': [
+    until((votes, failures) => failures === 3 || votes + failures === 5),
+    /returned 0 instead of 1\. It returned before node 5 had replied/,
+  ],
+  'waiting for five votes': [
+    until((votes) => votes === 5),
+    /another client's key, your function never returned, although no node hung/,
+  ],
+  'adding to a total that was read before the await': [
+    async (nodes, value) => {
+      let votes = 0;
+      await Promise.all(
+        nodes.map(async (node) => (votes += (await within(50)(node, value)) ? 1 : 0)),
+      );
+      return votes;
+    },
+    /returned 1 instead of 5\. Every node had replied.* `votes \+= await …` reads/,
+  ],
+  'looking for the wrong reply': [
+    together(within(50), (replies) => replies.filter((reply) => reply === true).length),
+    /returned 0 instead of 5\. Every node had replied `'OK'`, so the mistake is in the counting\.$/,
+  ],
+  'adding up the replies': [
+    together(within(50), (replies) => replies.reduce((sum: number, each) => sum + Number(each), 0)),
+    /returned `?NaN`?, but it must return the number/,
+  ],
+  'forEach with an async callback': [
+    (nodes, value) => {
+      let votes = 0;
+      nodes.forEach(async (node) => (await within(50)(node, value)) && (votes += 1));
+      return votes;
+    },
+    NOT_AWAITED,
+  ],
   'a timeout of 100 ms': [together(within(100)), /waited for 100 ms/],
   'timeouts of a second, in turn': [inTurn(within(1_000)), /waited for 1,000 ms/],
   'a boolean': [together(within(50), (replies) => votesIn(replies) >= 3), /returned `true`/],
@@ -97,7 +172,7 @@ const WRONG: Record<string, [Answer, RegExp]> = {
   ],
   'a forgotten await': [
     (nodes, value) => votesIn(nodes.map((node) => caught(node, value))),
-    /returned 0 instead of 5/,
+    NOT_AWAITED,
   ],
   'the wrong value': [together((node) => within(50)(node, 'x')), /sent `'x'` to node 1/],
   'retrying a crashed node forever': [
