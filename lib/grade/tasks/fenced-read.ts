@@ -61,18 +61,21 @@ function wrongReply(
       after.fence === before.fence
         ? `returned no rows, although token ${token} isn't lower than \`fence\`, which was ${before.fence}`
         : `saved token ${token} in \`fence\`, but it returned no rows`;
-    return { problem: `Your statement ${fault}. It should have returned the balance.`, violation };
+    return {
+      problem: `Your statement ${fault}. It should have returned the balance, which is ${before.balance}.`,
+      violation,
+    };
   }
   if (rowCount > 1) {
     const problem = `Your statement returned ${rowCount} rows, but it should return only the row of account 7.`;
     return { problem, violation };
   }
   if (Number(balance) === before.balance) return undefined;
-  const found = balance === undefined ? 'a row without a `balance` column' : mention(balance);
-  return {
-    problem: `Your statement returned ${found}, but the balance is ${before.balance}.`,
-    violation,
-  };
+  const problem =
+    balance === undefined
+      ? 'Your statement returned a row without a `balance` column. Return that column.'
+      : `Your statement returned ${mention(balance)}, but the balance is ${before.balance}.`;
+  return { problem, violation };
 }
 
 function unsavedToken(after: Row, token: number): Mistake {
@@ -131,6 +134,13 @@ const FENCED_READ: SqlTask = {
       await run.send(read('A', 9));
       await run.send(read('B', 40));
       await run.send(read('A', 9));
+    },
+    // An account can be empty or overdrawn, and a token can be far ahead of the fence.
+    async (run) => {
+      await run.send(write('A', 1, -20));
+      await run.send(read('A', 1));
+      await run.send(write('A', 1, 0));
+      await run.send(read('B', 70_000));
     },
     (run) => run.sendDuring(write('B', 2, 110), read('A', 1)),
     async (run) => {

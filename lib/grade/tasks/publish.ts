@@ -33,16 +33,32 @@ function outcomeOf(token: number, file: number, before: Row, after: Row): Outcom
   if (isEqual(after, expected)) return row;
 
   const violation = `The fence should be ${expected.fence}, and the file should be ${expected.file}.`;
-  const found =
-    'file' in after
-      ? `resulted in \`fence\` = ${after.fence} and \`file\` = ${after.file}`
-      : 'deleted the row';
   const reason = isValid
-    ? `Token ${token} isn't stale and file ${file} is new, so the file should have been published`
+    ? `Token ${token} isn't stale, because \`fence\` was ${before.fence}, and file ${file} is newer than file ${before.file}, so it should have been published`
     : isStale
       ? `Token ${token} is stale, because another pod has written with token ${before.fence}, so nothing should have changed`
       : `The store already had file ${before.file}, so file ${file} should have been rejected without changing anything`;
-  return { ...row, violation, problem: `${reason}. However, your statement ${found}.` };
+  const problem =
+    (isValid && misplacedToken(token, file, after)) ||
+    `${reason}. However, your statement ${changesIn(before, after)}.`;
+  return { ...row, violation, problem };
+}
+
+/** Explains a valid request that saved the file's number but didn't leave its token in `fence`. */
+function misplacedToken(token: number, file: number, after: Row): string | undefined {
+  if (after.fence === file && after.file === token) {
+    return "Your statement saved the token in `file` and the file's number in `fence`. In this task, `$1` is the token and `$2` is the file's number.";
+  }
+  if (after.file !== file) return undefined;
+  return `Your statement published file ${file}, but \`fence\` was ${after.fence} afterwards. It also has to save token ${token} there, because later requests are compared with \`fence\`.`;
+}
+
+function changesIn(before: Row, after: Row): string {
+  if (!('file' in after)) return 'deleted the row';
+  const changes = ['fence', 'file']
+    .filter((column) => after[column] !== before[column])
+    .map((column) => `\`${column}\` from ${before[column]} to ${after[column]}`);
+  return `changed ${changes.join(' and ') || 'nothing'}`;
 }
 
 async function importFile(run: SqlRun, who: string, token: number, file: number): Promise<void> {
@@ -88,6 +104,12 @@ const PUBLISH: SqlTask = {
       await run.send(publish('A', 9, 2));
       await run.send(publish('A', 9, 12));
       await run.send(publish('B', 40, 10));
+    },
+    // Without batches, the first request finds an unused row, and the next is far ahead of it.
+    async (run) => {
+      await run.send(publish('A', 1, 1));
+      await run.send(publish('B', 700, 300));
+      await run.send(publish('A', 699, 300));
     },
     async (run) => {
       await run.send(batches('A', 1));

@@ -10,10 +10,27 @@ import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/questi
 import { readSql, runSql, type SqlAnswer, valueIn, withConnection } from './sql-answer';
 import { task } from './task';
 
-const MONDAY = { written_by: 'importer', application: 'pod-a', upload: 1, file: 'monday.csv' };
-const TUESDAY = { written_by: 'importer', application: 'pod-b', upload: 2, file: 'tuesday.csv' };
+const MONDAY = {
+  written_by: 'importer',
+  application: 'pod-a',
+  upload: 1,
+  file: 'monday.csv',
+  prices: { milk: 109 },
+};
+const TUESDAY = {
+  written_by: 'importer',
+  application: 'pod-b',
+  upload: 2,
+  file: 'tuesday.csv',
+  prices: { milk: 119 },
+};
 const SCRIPT = { ...MONDAY, written_by: 'scripts', application: 'reprice.js' };
-const OTHER_SCRIPT = { ...TUESDAY, written_by: 'scripts', application: 'discount.py' };
+const OTHER_SCRIPT = {
+  ...TUESDAY,
+  written_by: 'scripts',
+  application: 'discount.py',
+  prices: { milk: 99 },
+};
 const OTHER_LOGIN = { ...TUESDAY, written_by: 'admin', application: 'psql' };
 
 /** The changes to each store, in order. The first four stores are those of the lesson's incident. */
@@ -29,14 +46,25 @@ const CHANGES = new Map([
   [81, [SCRIPT]],
   [86, [SCRIPT, SCRIPT, TUESDAY]],
   [90, [MONDAY, SCRIPT, OTHER_LOGIN]],
+  [93, [MONDAY, TUESDAY, OTHER_SCRIPT, SCRIPT, TUESDAY]],
+  [95, [MONDAY, OTHER_LOGIN, { ...SCRIPT, application: 'psql' }]],
 ]);
+
+/** Makes the shop's other tables agree with the history, because a query may join them. */
+const MATCH_HISTORY = `
+  DELETE FROM store_catalogue;
+  INSERT INTO store_catalogue (store_id, fence, upload, file, prices)
+  SELECT DISTINCT ON (store_id) store_id, fence, upload, file, prices
+  FROM catalogue_history ORDER BY store_id, entry DESC;
+  INSERT INTO store_catalogue (store_id) SELECT store_id FROM import_lock ON CONFLICT DO NOTHING;
+  UPDATE import_lock l SET token = fence FROM store_catalogue c WHERE c.store_id = l.store_id`;
 
 /** Returns the rows of `catalogue_history`, in which the stores take turns. */
 function historyOf(storeOffset: number): Row[] {
   const changes = [...CHANGES].flatMap(([store, writes]) =>
     writes.map((write, turn) => {
       const imports = writes.slice(0, turn + 1).filter((each) => each.written_by === 'importer');
-      return { ...write, turn, store_id: store + storeOffset, fence: imports.length, prices: {} };
+      return { ...write, turn, store_id: store + storeOffset, fence: imports.length };
     }),
   );
   return sortBy(changes, 'turn').map((change, index) => ({ ...change, entry: index + 1 }));
@@ -52,6 +80,7 @@ async function judgeQuery(connection: Queries, answer: SqlAnswer): Promise<Verdi
       SELECT * FROM json_populate_recordset(NULL::catalogue_history, $1::text::json)`,
       [JSON.stringify(history)],
     );
+    await connection.query(MATCH_HISTORY);
     const found = (await runSql(connection, answer, [])).map(storeIn);
     const failure = firstMistake(sortBy(history, 'entry'), found);
     if (failure) return failure;

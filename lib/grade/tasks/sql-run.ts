@@ -51,6 +51,8 @@ class RunFailed extends Error {}
 export class SqlRun {
   readonly rows: TraceRow[] = [];
   hasOverlap = false;
+  /** What distinguishes this run from the earlier ones, as a sentence to add to a failure. */
+  circumstance?: string;
   private row: Row = {};
   private others: Row[] = [];
 
@@ -61,10 +63,17 @@ export class SqlRun {
     private readonly answer: SqlAnswer,
   ) {}
 
-  /** Restores the table's initial contents. */
+  /** Restores the table's initial contents and the session's time zone. */
   async reset(): Promise<void> {
+    await this.connection.query('SET TIME ZONE UTC');
     await this.db.query(`DELETE FROM ${this.task.table}; ${this.task.contents}`);
     [this.row, this.others] = await this.read(this.db);
+  }
+
+  /** Moves the session of the learner's statement to a time zone this many hours east of UTC. */
+  async setTimeZone(hours: number): Promise<void> {
+    await this.connection.query(`SET TIME ZONE ${hours}`);
+    this.circumstance = `Your statement works in UTC, but here the session's time zone was ${Math.abs(hours)} hours ${hours < 0 ? 'behind' : 'ahead of'} UTC. PostgreSQL reads a timestamp without a time zone, such as the result of \`now() AT TIME ZONE 'UTC'\`, as local time.`;
   }
 
   /** Sends a request, and returns its reply. */
@@ -140,7 +149,8 @@ export async function judgeSql(task: SqlTask, sql: unknown): Promise<Verdict> {
           await steps(run);
         } catch (error) {
           if (!(error instanceof RunFailed)) throw error;
-          const cause = run.hasOverlap ? ` ${SNAPSHOT}${note}` : noteOnOmission(answer);
+          const circumstance = run.hasOverlap ? SNAPSHOT + note : run.circumstance;
+          const cause = circumstance ? ` ${circumstance}` : noteOnOmission(answer);
           return failed(error.message + cause, timeline({ rows: run.rows }));
         }
       }

@@ -16,9 +16,12 @@ export const LOCKS_SCHEMA = `
     RETURNING token;
   $$ LANGUAGE sql`;
 
-// A lease is long enough that it expires only when a run says so.
-const ACQUIRE = `SELECT acquire('import', '1 year')::float8 AS token`;
-const EXPIRE = `UPDATE locks SET until = clock_timestamp() WHERE name = 'import'`;
+// As a pattern or a prefix, this name would also match other locks.
+const NAME = 'import_1';
+const acquireFor = (ttl: string): string => `SELECT acquire('${NAME}', '${ttl}')::float8 AS token`;
+// A lease expires only when a run says so, but it is shorter than the offset of a time zone.
+const ACQUIRE = acquireFor('1 hour');
+const EXPIRE = `UPDATE locks SET until = clock_timestamp() WHERE name = '${NAME}'`;
 const lane = 'locks';
 
 interface Grant {
@@ -79,13 +82,21 @@ const INTRUDE: Request = {
 const release = ({ who, token }: Grant): Request => ({
   who,
   token,
-  values: ['import', token],
+  values: [NAME, token],
   describe(before, after) {
     if (before.until === 'future' && after.until !== 'future') {
       const aside = after.until ? undefined : '(the row is deleted)';
       return { says: 'releases the lock', aside, leases: [{ lane }] };
     }
-    return { says: 'sends a release, which ends no lease' };
+    return {
+      says: 'sends a release, which ends no lease',
+      problem:
+        after.until === 'future' &&
+        token !== before.token &&
+        after.token !== before.token &&
+        `${who} no longer held the lock, but its release changed \`token\` from ${before.token} to ${after.token}, so the row no longer has its holder's token.`,
+      violation: `The token should still be ${before.token}.`,
+    };
   },
 });
 
@@ -100,9 +111,16 @@ const EXPIRY: Request = {
   }),
 };
 
-async function grant(run: SqlRun, who: string, previous?: Grant): Promise<Grant> {
-  const [{ token }] = await run.send(acquire(who, previous));
+async function grant(run: SqlRun, who: string, previous?: Grant, sql?: string): Promise<Grant> {
+  const [{ token }] = await run.send(acquire(who, previous, sql));
   return { who, token };
+}
+
+/** A acquires the lock and releases it, after which B has to be able to acquire it. */
+async function handOver(run: SqlRun, sql?: string): Promise<void> {
+  const a = await grant(run, 'A', undefined, sql);
+  await run.send(release(a));
+  await grant(run, 'B', a);
 }
 
 const UNLOCK: SqlTask = {
@@ -110,18 +128,16 @@ const UNLOCK: SqlTask = {
   table: lane,
   schema: LOCKS_SCHEMA,
   contents: `INSERT INTO locks VALUES
-    ('backup', 1, now() + '1 year'), ('report', 2, now() + '1 year'), ('search', 1, '2000-01-01')`,
-  target: `name = 'import'`,
+    ('import-1', 1, now() + '1 year'), ('import_17', 2, now() + '1 year'),
+    ('IMPORT_1', 1, now() + '1 year'), ('search', 1, '2000-01-01')`,
+  target: `name = '${NAME}'`,
   columns: `token::float8, CASE WHEN until IS NULL THEN 'NULL'
     WHEN until > clock_timestamp() THEN 'future' ELSE 'past' END AS until`,
-  changedOthers: 'Your statement changed another lock. Restrict it to the lock whose name is `$1`.',
+  changedOthers:
+    'Your statement changed another lock. Restrict it to the lock whose name equals `$1`.',
   show: ({ token, until }) => ({ token: token ?? '–', until: until ?? '–' }),
   runs: [
-    async (run) => {
-      const a = await grant(run, 'A');
-      await run.send(release(a));
-      await grant(run, 'B', a);
-    },
+    handOver,
     // A's release is late. It must leave B with a lease that B can still release.
     async (run) => {
       const a = await grant(run, 'A');
@@ -141,6 +157,25 @@ const UNLOCK: SqlTask = {
       await run.send(release(a));
       await run.send(INTRUDE);
     },
+    // A's release arrives after its lease has expired, after B's release, and two grants later.
+    async (run) => {
+      const a = await grant(run, 'A');
+      await run.send(EXPIRY);
+      await run.send(release(a));
+      const b = await grant(run, 'B', a);
+      await run.send(release(b));
+      await run.send(release(a));
+      await grant(run, 'B', b);
+      await run.send(release(a));
+      await run.send(INTRUDE);
+    },
+    (run) => {
+      run.circumstance =
+        'Your statement works for a lease of an hour, but A had a lease of 100 years.';
+      return handOver(run, acquireFor('100 years'));
+    },
+    (run) => run.setTimeZone(-8).then(() => handOver(run)),
+    (run) => run.setTimeZone(9).then(() => handOver(run)),
     // A's lease expires inside B's transaction, so the snapshot of A's release still shows it as
     // valid. That is what a release sees if it starts just before the lease expires.
     async (run) => {

@@ -45,7 +45,14 @@ const fencedRead: Answers = {
     [`${READ} RETURNING balance`, /changed `fence` from 2 to 1/],
     [`${READ} AND fence <= $1 RETURNING id, fence`, /without a `balance` column/],
     [`${READ} AND fence <= $1 RETURNING 100 AS balance`, /returned 100, but the balance is 110/],
-    [`${READ} AND fence::text <= $1::bigint::text RETURNING balance`, /from 40 to 9|no rows/],
+    [
+      `${READ} AND fence::text <= $1::bigint::text RETURNING balance`,
+      /token 40 isn't lower than `fence`, which was 9/,
+    ],
+    [
+      `${READ} AND fence <= $1 AND balance > 0 RETURNING balance`,
+      /returned no rows.* the balance, which is -20/,
+    ],
     ['UPDATE account SET fence = $1 WHERE fence <= $1 RETURNING balance', /another account/],
     [
       'UPDATE account SET fence = GREATEST(fence, $1) WHERE id = 7 RETURNING balance',
@@ -83,6 +90,10 @@ const unlock: Answers = {
     `UPDATE locks SET until = 'epoch', token = token + 1 ${OWN}`,
     `UPDATE locks SET until = CASE WHEN token = $2 THEN now() ELSE until END WHERE name = $1`,
     `${FREE} WHERE name = $1 AND token <= $2`,
+    `UPDATE locks SET until = localtimestamp ${OWN}`,
+    `UPDATE locks SET until = current_date ${OWN}`,
+    `UPDATE locks SET until = '1970-01-01' ${OWN}`,
+    `UPDATE locks SET until = LEAST(until, now() - interval '1 s') ${OWN}`,
     `${FREE} FROM (VALUES ($1, $2::bigint)) AS v (n, t) WHERE name = n AND token = t`,
     `${FREE} WHERE name IN (SELECT name FROM locks ${OWN} FOR UPDATE)`,
     `${FREE} WHERE (name, token) IN (SELECT name, token FROM locks ${OWN})`,
@@ -103,7 +114,22 @@ const unlock: Answers = {
     [`${FREE} WHERE name = $1 OR token = $2`, /another lock/],
     [
       `UPDATE locks SET token = token + 1, until = CASE WHEN token = $2 THEN now() ELSE until END WHERE name = $1`,
-      /after B had released it/,
+      /A no longer held the lock, but its release changed `token` from 2 to 3/,
+    ],
+    [`UPDATE locks SET until = now() AT TIME ZONE 'UTC' ${OWN}`, /in the future.* 8 hours behind/],
+    [`${FREE} ${OWN} AND until > timezone('UTC', now())`, /in the future.* 8 hours behind/],
+    [`UPDATE locks SET until = localtimestamp AT TIME ZONE 'UTC' ${OWN}`, /9 hours ahead/],
+    [
+      `UPDATE locks SET until = until - interval '1 year' ${OWN}`,
+      /in the future.* lease of 100 years/,
+    ],
+    [`${FREE} WHERE lower(name) = $1 AND token = $2`, /another lock/],
+    [`${FREE} WHERE name LIKE $1 AND token = $2`, /another lock/],
+    [`${FREE} WHERE starts_with(name, $1) AND token = $2`, /another lock/],
+    [`${FREE} WHERE name = $1 AND token <> $2 + 1`, /ended B's lease/],
+    [
+      `${FREE}, token = $2 WHERE name = $1 AND (token = $2 OR until < now())`,
+      /B received token 2.*lowered the counter/,
     ],
     [`${FREE} WHERE name = $1 AND $2 = (SELECT token FROM locks WHERE name = $1)`, OVERLAP],
     [`${FREE} WHERE name IN (SELECT name FROM locks ${OWN} AND until > now())`, OVERLAP],
@@ -136,24 +162,46 @@ const publish: Answers = {
     [`${SAVE} AND fence = $1 AND file < $2`, /Token 2 isn't stale/],
     [
       'UPDATE catalogue SET file = $2 WHERE store = 17 AND fence <= $1 AND file < $2',
-      /`fence` = 1/,
+      /^Your statement published file 1, but `fence` was 1 afterwards.* save token 2/,
+    ],
+    [
+      'UPDATE catalogue SET fence = $1 WHERE store = 17 AND fence <= $1 AND file < $2',
+      /should have been published\. However, your statement changed nothing/,
+    ],
+    [
+      `${SAVE} AND fence IN ($1, $1::bigint - 1) AND file < $2`,
+      /Token 700 isn't stale.* changed nothing/,
+    ],
+    [`${SAVE} AND fence BETWEEN 1 AND $1 AND file < $2`, /`fence` was 0.* changed nothing/],
+    [
+      'UPDATE catalogue SET fence = fence + ($1 > fence)::int, file = $2 WHERE store = 17 AND fence <= $1 AND file < $2',
+      /published file 300, but `fence` was 2 afterwards.* save token 700/,
     ],
     ['SELECT $1::int, $2::int', /should have been published/],
-    [`${SAVE} AND fence < $1 AND file < $2`, /Token 1 isn't stale/],
+    [
+      `${SAVE} AND fence < $1 AND file < $2`,
+      /Token 1 isn't stale, because `fence` was 1.* changed nothing/,
+    ],
     [
       `${SAVE} AND fence <= $1 AND file <= $2`,
       /already had file 2, so file 2 should have been rejected/,
     ],
-    [`${SAVE} AND (fence, file) < ($1, $2)`, /already had file 2.*`fence` = 3 and `file` = 1/],
+    [
+      `${SAVE} AND (fence, file) < ($1, $2)`,
+      /already had file 2.*changed `fence` from 2 to 3 and `file` from 2 to 1/,
+    ],
     [
       'UPDATE catalogue SET fence = $1, file = GREATEST(file, $2) WHERE store = 17 AND fence <= $1',
-      /without changing anything.*`fence` = 3 and `file` = 2/,
+      /without changing anything.*changed `fence` from 2 to 3\.$/,
     ],
     [`${SAVE} AND fence <= $1 AND file <> $2`, /already had file 2/],
     [`${SAVE} AND fence <= $1 AND file = $2 - 1`, /should have been published/],
     [`${SAVE} AND (fence <= $1 OR file < $2)`, /already had file 2/],
     [`${SAVE} AND (file, fence) < ($2, $1)`, /already had file 2/],
-    ['UPDATE catalogue SET fence = $2, file = $1 WHERE store = 17', /should have been published/],
+    [
+      'UPDATE catalogue SET fence = $2, file = $1 WHERE store = 17',
+      /saved the token in `file` and the file's number in `fence`/,
+    ],
     ['UPDATE catalogue SET fence = $1, file = $2 WHERE fence = $1 AND file < $2', /another store/],
     [
       'UPDATE catalogue SET fence = GREATEST(fence, $1), file = GREATEST(file, $2) WHERE store = 17',
@@ -172,6 +220,7 @@ const publish: Answers = {
 const latest = (order: string, condition: string) =>
   `SELECT store_id FROM (SELECT DISTINCT ON (store_id) * FROM catalogue_history ORDER BY ${order}) AS latest WHERE ${condition}`;
 const BY_SCRIPTS = `written_by = 'scripts'`;
+const JOINED = 'SELECT store_id FROM store_catalogue c JOIN catalogue_history h USING';
 const repair: Answers = {
   check: checkStoresToRepair,
   right: [
@@ -181,6 +230,9 @@ const repair: Answers = {
     `WITH r AS (SELECT *, rank() OVER (PARTITION BY store_id ORDER BY entry DESC) FROM catalogue_history) SELECT store_id::bigint AS id FROM r WHERE rank = 1 AND ${BY_SCRIPTS}`,
     `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING max(entry) = max(entry) FILTER (WHERE ${BY_SCRIPTS})`,
     `SELECT store_id FROM store_catalogue c WHERE 'scripts' = (SELECT written_by FROM catalogue_history WHERE store_id = c.store_id ORDER BY entry DESC LIMIT 1)`,
+    `${JOINED} (store_id, prices) WHERE ${BY_SCRIPTS}`,
+    `${JOINED} (store_id, fence, upload, file, prices) WHERE ${BY_SCRIPTS} AND entry = (SELECT max(entry) FROM catalogue_history WHERE store_id = c.store_id)`,
+    `${latest('store_id, entry DESC', BY_SCRIPTS)} AND store_id IN (SELECT store_id FROM import_lock JOIN store_catalogue USING (store_id) WHERE token >= fence AND file IS NOT NULL)`,
   ],
   wrong: [
     [
@@ -188,12 +240,18 @@ const repair: Answers = {
       /returned store 61.*`importer`/,
     ],
     ['SELECT 17 WHERE false', /didn't return store 17/],
-    ['VALUES (17), (23), (64), (70), (75), (81)', /didn't return store 18/],
+    ['VALUES (17), (23), (64), (70), (75), (81), (95)', /didn't return store 18/],
     [`${latest('store_id, entry DESC', BY_SCRIPTS)} UNION SELECT 99`, /no change to that store/],
     [latest('store_id, entry', BY_SCRIPTS), /didn't return store 17/],
     [latest('store_id', BY_SCRIPTS), /store \d+/],
     [latest('store_id, entry DESC', `application = 'reprice.js'`), /didn't return store 75/],
     [latest('store_id, entry DESC', `written_by <> 'importer'`), /returned store 90.*`admin`/],
+    [latest('store_id, entry DESC', `application LIKE '%.%'`), /didn't return store 95.*`scripts`/],
+    [`${JOINED} (store_id, file) WHERE ${BY_SCRIPTS}`, /returned store 93.*`importer`/],
+    [
+      `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING bool_or(${BY_SCRIPTS}) AND NOT bool_or(written_by = 'admin') AND max(entry) = max(entry) FILTER (WHERE written_by <> 'importer')`,
+      /didn't return store 95/,
+    ],
     [
       `SELECT store_id FROM catalogue_history WHERE ${BY_SCRIPTS} ORDER BY entry DESC LIMIT 1`,
       /didn't return/,

@@ -84,6 +84,14 @@ describe('on a page', () => {
 
   testAnswers();
 
+  test("a database keeps its time zone, which doesn't affect another database", async () => {
+    const [first, second] = [await startPGlite(), await startPGlite()];
+    const offsetIn = async (db: Database): Promise<number> =>
+      (await db.query('SELECT extract(timezone_hour FROM now())::int AS hours'))[0].hours;
+    await first.query('SET TIME ZONE -8');
+    assert.deepEqual(await Promise.all([first, second, first].map(offsetIn)), [-8, 0, -8]);
+  });
+
   test('a verdict says that the overlap was simulated', async () => {
     const { right, wrong } = SQL_TASKS.unlock;
     for (const sql of [right[0], wrong.at(-1)![0]])

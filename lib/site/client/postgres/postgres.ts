@@ -8,6 +8,8 @@ interface Login {
   schema: string;
   role: string;
   application?: string;
+  /** The time zone that the login's session had when another login took over the connection. */
+  timeZone?: string;
 }
 
 const ONE_CONNECTION =
@@ -15,6 +17,7 @@ const ONE_CONNECTION =
   'To use several connections, run this cell in JupyterLab.';
 
 let schemas = 0;
+let lastLogin: Login | undefined;
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Returns a new, empty database. The first call downloads and starts PGlite. */
@@ -42,8 +45,9 @@ export function openDatabase(login: Login): Database {
 
 async function queryAs(login: Login, sql: string, values: readonly unknown[]): Promise<Row[]> {
   const pg = await pglite();
+  if (login !== lastLogin) await switchTimeZone(pg, login);
   await pg.exec(`SET SESSION AUTHORIZATION ${login.role}; SET search_path = ${login.schema};
-    SET application_name = '${login.application?.replaceAll("'", "''") ?? ''}'; SET timezone = UTC`);
+    SET application_name = '${login.application?.replaceAll("'", "''") ?? ''}'`);
   try {
     const result =
       values.length > 0 ? await pg.query<Row>(sql, [...values]) : (await pg.exec(sql)).at(-1);
@@ -55,6 +59,16 @@ async function queryAs(login: Login, sql: string, values: readonly unknown[]): P
     await pg.exec('ROLLBACK');
     throw error;
   }
+}
+
+/** Gives each login its own time zone, which is UTC until it sets another. */
+async function switchTimeZone(pg: PGlite, login: Login): Promise<void> {
+  const { rows } = await pg.query<Row>(
+    `SELECT current_setting('timezone') AS previous, set_config('timezone', $1, false)`,
+    [login.timeZone ?? 'UTC'],
+  );
+  if (lastLogin) lastLogin.timeZone = rows[0].previous;
+  lastLogin = login;
 }
 
 export interface PGliteFiles {
