@@ -1,6 +1,6 @@
 // Tests the half that both recipes share, on simulated time.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { test, type TestContext } from 'node:test';
 import { assertNoRace, inMemory } from '../../race';
 import { type Lease, LeaseLostError, type LockService, withLock } from '../postgres-lock';
 import { RECIPES, textOf } from './project';
@@ -83,7 +83,9 @@ test('a wait that keeps failing is logged once a minute, and a busy lock is not 
   const minutes = new Set<number>();
   let failedAtMs = 0;
   const { mock } = t.mock.method(console, 'error', () => minutes.add(failedAtMs / 60_000));
-  function acquire() {
+  async function acquire() {
+    const leftMs = 60_000 - (performance.now() % 60_000);
+    if (leftMs <= 500) await sleep(leftMs); // A request fails at every full minute.
     failedAtMs = performance.now();
     return fail();
   }
@@ -91,7 +93,7 @@ test('a wait that keeps failing is logged once a minute, and a busy lock is not 
   await run({ acquire: fail, waitMs: 0 });
   assert.equal(mock.callCount(), 0);
   await run({ acquire, waitMs: 150_000 });
-  assert.deepEqual([...minutes].map(Math.floor), [0, 1, 2]);
+  assert.deepEqual([...minutes], [0, 1, 2]);
   assert.deepEqual(mock.calls[0].arguments, [
     'Lock: A request to acquire failed, and will be retried: The server is down.',
   ]);
@@ -177,5 +179,119 @@ test('bad options are refused before any request', async () => {
     const options = { ttlMs: 1000, waitMs: 0, ...option } as any;
     const message = new RegExp(`^${Object.keys(option)} must be`);
     await assert.rejects(withLock(lock, options, fail), { name: 'RangeError', message });
+  }
+});
+
+test('the shortest and the longest TTL are accepted', async () => {
+  const lock = { acquire: async () => null, renew: assert.fail, release: assert.fail };
+  for (const ttlMs of [1, 2 ** 31 - 1]) {
+    await assert.rejects(withLock(lock, { ttlMs, waitMs: 0 }, fail), { name: 'LockBusyError' });
+  }
+});
+
+test('a lost lease says why it was lost', () => {
+  assert.match(new LeaseLostError('expired', down).message, /no renewal succeeded in time/);
+  assert.match(new LeaseLostError('rejected', down).message, /the server rejected a renewal/);
+});
+
+test('a call ends only after its release, even if it starts no work', async () => {
+  for (const [acquire, name] of [
+    [async () => 1, undefined],
+    [async () => 2 ** 53, 'LockUnavailableError'],
+    [fail, 'LockUnavailableError'],
+  ] as const) {
+    const { error, atMs } = await run({ acquire, release: () => sleep(50) });
+    assert.deepEqual([error?.name, atMs], [name, 50]);
+  }
+});
+
+/** Returns an operation, and the simulated times at which it was called. */
+function timed<Reply>(reply: () => Promise<Reply>) {
+  const times = new Set<number>();
+  function operation(): Promise<Reply> {
+    times.add(performance.now());
+    return reply();
+  }
+  return { operation, times: () => [...times] };
+}
+
+test('attempts are 100 to 500 ms apart, and the last one is at the deadline', async (t) => {
+  captureLog(t);
+  const { operation, times } = timed(async () => null);
+  await run({ acquire: operation, waitMs: 100_000 });
+  const delays = times()
+    .slice(1, -1)
+    .map((atMs, i) => atMs - times()[i]);
+  const range = [Math.min(...delays), Math.max(...delays)];
+  assert.deepEqual(
+    range.map((ms) => Math.round(ms / 50) * 50),
+    [100, 500],
+  );
+  for (const reply of [async () => null, fail]) {
+    for (const waitMs of [1, 1.5]) {
+      const short = timed(reply);
+      await run({ acquire: short.operation, waitMs });
+      assert.deepEqual(short.times(), [0, Math.ceil(waitMs)]);
+    }
+  }
+});
+
+test('renewals are a third of the TTL apart, and a thirtieth after a failure', async () => {
+  const { operation, times } = timed(async () => (performance.now() === 2000 ? fail() : true));
+  await run({ renew: operation, work: () => sleep(4500) });
+  assert.deepEqual(times(), [1000, 2000, 2100, 3100, 4100]);
+});
+
+test('if renewals hang, the signal is aborted on time, and no old error is blamed', async () => {
+  const hang = () => sleep(60_000).then(() => true);
+  const work = ({ signal }: Lease) => new Promise((done) => signal.addEventListener('abort', done));
+  assert.equal((await run({ renew: hang, work })).atMs, 2700);
+  const renew = async () =>
+    performance.now() === 1000 ? fail() : performance.now() === 1100 || hang();
+  const { error, atMs } = await run({ renew, work });
+  assert.deepEqual([error.reason, error.cause, atMs], ['expired', undefined, 1100 + 2700]);
+});
+
+/** Stops the clocks and timers, and returns a function that sets the clocks but fires no timer. */
+function stopTime(t: TestContext): (ms: number) => void {
+  let nowMs = 0;
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  for (const clock of [Date, performance]) t.mock.method(clock, 'now', () => nowMs);
+  return (ms) => void (nowMs = ms);
+}
+
+test('after a pause, a lease is trusted and renewed only before 90% of its TTL', async (t) => {
+  const setClocks = stopTime(t);
+  for (const [pauseMs, isValid] of [
+    [2699, true],
+    [2700, false],
+  ] as const) {
+    for (const timerIsFirst of [true, false]) {
+      setClocks(0);
+      const renew = t.mock.fn(async () => true);
+      const lock = { acquire: async () => 1, renew, release: async () => {} };
+      const result = await withLock(lock, { ttlMs: 3000, waitMs: 0 }, async () => {
+        setClocks(pauseMs);
+        if (timerIsFirst) t.mock.timers.tick(1000);
+        return 'done';
+      }).catch((error) => error.reason);
+      assert.equal(result, isValid ? 'done' : 'expired');
+      assert.equal(renew.mock.callCount(), Number(isValid && timerIsFirst));
+    }
+  }
+});
+
+test('a renewal that ends after the work leaves no timer to keep the process running', async (t) => {
+  stopTime(t);
+  for (const reply of [async () => true, fail]) {
+    let answer!: (reply: Promise<boolean>) => void;
+    const renew = () => new Promise<boolean>((done) => (answer = done));
+    const lock = { acquire: async () => 1, renew, release: async () => {} };
+    await withLock(lock, { ttlMs: 3000, waitMs: 0 }, async () => t.mock.timers.tick(1000));
+    const { mock } = t.mock.method(globalThis, 'setTimeout');
+    answer(reply());
+    await new Promise(setImmediate);
+    mock.restore();
+    assert.equal(mock.callCount(), 0);
   }
 });

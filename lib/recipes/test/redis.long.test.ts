@@ -65,6 +65,12 @@ test('an unanswered request is resent if the first attempt to reconnect succeeds
   assert.equal(await token, 1);
 });
 
+test('a client that returns numbers as strings works too', async (t) => {
+  const client = await connect(t, `${(await startRedisWith(t, [])).url}?stringNumbers=true`);
+  const lock = redisLock(client, 'job');
+  assert.deepEqual([await lock.acquire('a', HOUR), await lock.renew('a', HOUR)], [1, true]);
+});
+
 test('each outage is logged once, however often the client tries to reconnect', async (t) => {
   const log = captureLog(t);
   const { server, client } = await start(t, []);
