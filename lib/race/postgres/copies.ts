@@ -1,6 +1,6 @@
 // Copies the tables whose rows the user's SQL would destroy. race never deletes or replaces a copy.
 import { RaceError } from '../core/errors';
-import { listOf, shorten } from '../core/format';
+import { count, listOf, shorten } from '../core/format';
 import { quoteLiteral } from './parser';
 import { BRIEFLY, FEW_ROWS, type Rehearsal } from './rehearsal';
 import { findSources, readSequences, restoreOf, type Source } from './restore';
@@ -13,7 +13,10 @@ const TOO_LARGE = Symbol('too large');
 /** The size of a copied row in bytes, including about 40 for PostgreSQL's own fields. */
 const SIZE = '40 + length(name) + pg_column_size(cells)';
 const UNDEFINED_TABLE = '42P01';
-const REACHES_ALL = 'the reset changes the tables of every schema, including the copies';
+const MAX_NAMES = 10;
+const REACHES_ALL = 'the reset empties every schema, so there is nowhere to keep a copy';
+const HAS_POLICY =
+  'the copy lacks any rows that row-level security hides. Restoring only adds back the missing rows that race could see';
 const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
 
 /** With these settings, the text of a value is exact, and can be read with any other settings. */
@@ -55,8 +58,8 @@ export async function copyData(
 
   const [{ name: schema, isNew }] = await session.rows<Record<string, string>>(CHOOSE_SCHEMA);
   const cause = obstacle
-    ? `race can't rehearse the reset (${shorten(obstacle.message, 200)}), which may destroy any table`
-    : `The reset will delete or overwrite more than ${FEW_ROWS} rows`;
+    ? `A trial run can't show which rows this search will destroy (${shorten(obstacle.message, 200)})`
+    : `This search will delete or overwrite more than ${FEW_ROWS} rows`;
   let id: string | undefined;
   try {
     await session.rows(`${BEGIN}; ${isNew === 'true' ? create(schema) : ''}`);
@@ -70,7 +73,7 @@ export async function copyData(
     throw new RaceError(
       `${cause}. However, with a copy of ${namesOf(sources)}, the schema ${schema} would exceed its ` +
         `limit of ${MAX_MEGABYTES} MB, so race has changed nothing. ${IF_DISPOSABLE} Otherwise, use ` +
-        'another database, or drop that schema if it has old copies that you no longer need.',
+        `another database. If you have old copies that you don't need, run DROP SCHEMA ${schema} CASCADE.`,
     );
   }
   if (isNew === 'true' && !obstacle) {
@@ -138,23 +141,24 @@ function digestsOf(sources: Source[]): string {
 }
 
 function announce(cause: string, sources: Source[], restore: string): void {
+  const role = sources.every(({ isOwned }) => isOwned) ? '' : ' as a superuser';
   console.error(
-    `${cause}, so race has copied ${namesOf(sources)}. To replace the rows of these tables with ` +
-      `the copy, run:\n  ${restore}\n${IF_DISPOSABLE}`,
+    `${cause}, so race has copied ${namesOf(sources)}. To bring back the present rows, and discard ` +
+      `any later ones, run this${role}:\n  ${restore}\nThe tables must have their present columns ` +
+      `by then. If you restore several copies, begin with the newest. ${IF_DISPOSABLE}`,
   );
   const partial = sources.filter(({ hasPolicy }) => hasPolicy);
-  if (partial.length === 0) return;
-  console.error(
-    `Row-level security may have hidden rows of ${namesOf(partial)} from the copy. Restoring ` +
-      'therefore deletes nothing from those tables, and only inserts the rows whose keys are free.',
-  );
+  if (partial.length > 0) warnOfNoCopy(partial, HAS_POLICY);
 }
 
 function warnOfNoCopy(tables: { name: string }[], reason: string): void {
   console.error(
-    `race can't protect ${namesOf(tables)} from the reset: ${shorten(reason, 200)}. ${IF_DISPOSABLE}`,
+    `race can't fully protect ${namesOf(tables)}: ${shorten(reason, 200)}. ${IF_DISPOSABLE}`,
   );
 }
 
-const namesOf = (tables: { name: string }[]): string =>
-  shorten(listOf(tables.map(({ name }) => name)), 300);
+function namesOf(tables: { name: string }[]): string {
+  const names = tables.slice(0, MAX_NAMES).map(({ name }) => shorten(name, Infinity));
+  const others = tables.length - names.length;
+  return listOf(others > 0 ? [...names, count(others, 'other table')] : names);
+}

@@ -101,13 +101,12 @@ export async function describeRealClock(
     .filter(({ name }) => names.includes(name))
     .map(({ statement }) => `\n  ${statement.replaceAll(/pg_catalog\.(?=\w+\()/g, '')}`)
     .filter((statement) => !analyse(statement).effects.realClock);
+  const advice =
+    'To replace the defaults, add these statements to { schema }. The change is permanent, but other sessions still get the real time.';
   return (
     `These definitions read the real clock instead of the simulated one: ${names.join(', ')}. ` +
-    "Create them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +
-    'decision depends on them. The schema has to replace a definition that already exists, which ' +
-    "CREATE TABLE IF NOT EXISTS doesn't do." +
-    (fixes.length > 0
-      ? ` For the defaults, add these statements to the schema:${fixes.join('')}`
-      : '')
+    "Replace them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +
+    "decision depends on them. CREATE TABLE IF NOT EXISTS doesn't replace an existing table." +
+    (fixes.length > 0 ? ` ${advice}${fixes.join('')}` : '')
   );
 }

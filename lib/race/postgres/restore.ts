@@ -10,6 +10,7 @@ const FIND_SOURCES = `
   ) AS edges (parent, child) ON parent = oid)
   SELECT json_build_object('name', format('%s.%I', relnamespace::regnamespace, relname),
     'oid', oid::text, 'hasRows', relkind <> 'p', 'hasPolicy', row_security_active(oid),
+    'isOwned', pg_has_role(relowner, 'USAGE'),
     'columns', ARRAY(SELECT json_build_array(quote_ident(attname), format_type(atttypid, atttypmod))
       FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
       ORDER BY attnum),
@@ -31,6 +32,7 @@ export interface Source {
   /** It is false for a partitioned table, whose rows are in its partitions. */
   hasRows: boolean;
   hasPolicy: boolean;
+  isOwned: boolean;
   columns: [name: string, type: string][];
   triggers: [name: string, firesAlways: boolean][];
 }

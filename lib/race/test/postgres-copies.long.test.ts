@@ -163,13 +163,13 @@ test('a reset that goes through every schema runs, with a warning instead of a c
   for (const body of [EMPTY_ALL, unqualified, `COMMIT; ${EMPTY_ALL}`]) {
     const { db, printed } = await create(t, 101);
     await search(db, block(body));
-    assert.match(printed.at(-1)!, /can't protect public\.owner.*every schema/);
+    assert.match(printed.at(-1)!, /can't fully protect public\.owner.*every schema/);
     assert.equal(printed.length, body.startsWith('COMMIT') ? 2 : 1);
   }
   const { db, printed } = await create(t, 101);
   await search(db, EMPTY);
   await search(db, block(EMPTY_ALL));
-  assert.match(printed[1], /can't protect its earlier copies/);
+  assert.match(printed[1], /can't fully protect its earlier copies/);
 });
 
 test("a second role gets a copy of its own, and can't read the first role's", async (t) => {
@@ -194,8 +194,9 @@ test("hidden rows get a warning, and restoring doesn't delete them", async (t) =
   );
   const accounts = await db.query('TABLE account');
   await search(tester, 'DELETE FROM log; UPDATE owner SET n = 0');
-  assert.match(printed[0], /can't protect public\."Part ""0""".*permission denied/);
-  assert.match(printed[2], /Row-level security may have hidden rows of public\.log/);
+  assert.match(printed[0], /can't fully protect public\."Part ""0""".*permission denied/);
+  assert.match(printed[2], /can't fully protect public\.log: .*row-level security hides/);
+  assert.match(printed[1], /run this as a superuser/);
   await assert.rejects(restore(db, printed[1]), /cannot truncate/);
   assert.deepEqual(await db.query('TABLE account'), accounts);
   await db.query(`${EMPTY}; ALTER TABLE owner DROP CONSTRAINT owner_main_fkey`);
@@ -222,5 +223,5 @@ test("a table that another session has locked doesn't matter, and dblink isn't r
   assert.deepEqual(printed, []);
   await other.query('ROLLBACK');
   await search(db, "SELECT dblink_exec('TRUNCATE owner')");
-  assert.match(printed[0], /can't rehearse.*dblink.*has copied public\.owner/);
+  assert.match(printed[0], /trial run can't show.*dblink.*has copied public\.owner/);
 });
