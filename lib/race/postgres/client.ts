@@ -8,12 +8,11 @@ import type { Autocommit, Reply, Request } from '../core/resource';
 import { changedNothing } from './changes';
 import type { Effects } from './effects';
 import { readsAndWrites } from './query-checker';
-import type { Driver, Result } from './session';
+import type { Answer, Driver } from './session';
 import { analyse } from './statements';
 import { noteReply } from './uncommitted';
 import { fingerprint } from '../core/fingerprint';
 
-type Answer = (reply: Reply<Result>) => void;
 type Callback = (error?: unknown, result?: unknown) => void;
 
 /** A connection as one client sees it in one run. */

@@ -72,7 +72,7 @@ export class Effects {
   readonly traits = new Set<Trait>();
   /**
    * The events that can run stored code: `call NAME`, `use TABLE` and `write TABLE`.
-   * `sort COLUMN` runs no code, but shows which values have to differ for an order to be certain.
+   * `sort COLUMN` and `compare COLUMN` run no code, but show where it matters that two values are equal.
    */
   readonly events = new Set<string>();
   /** The settings that get a value other than zero. A number stands for a query parameter. */
@@ -207,13 +207,13 @@ function addNode(effects: Effects, name: string, node: any, isSetStatement: bool
       return;
     case 'A_Expr':
       effects.events.add(`call ${namesOf(node.name).at(-1)}`);
+      if (namesOf(node.name)[0] === '=') addColumns(effects, 'compare', node);
       return;
     case 'ColumnRef':
       if (HIDDEN_STATE.test(namesOf(node.fields).at(-1)!)) effects.add('readsHiddenState');
       return;
     case 'SortBy':
-      effects.events.add(`sort ${namesOf(node.node.ColumnRef?.fields).at(-1)}`);
-      return;
+      return addColumns(effects, 'sort', node);
     case 'SQLValueFunction':
       return addKeyword(effects, node.op);
     case 'TypeCast':
@@ -233,6 +233,12 @@ function addNode(effects: Effects, name: string, node: any, isSetStatement: bool
         effects.unsupported ??= 'PREPARE TRANSACTION, which would outlive the run';
       }
   }
+}
+
+function addColumns(effects: Effects, use: string, expression: object): void {
+  walk(expression, (name, node) => {
+    if (name === 'ColumnRef') effects.events.add(`${use} ${namesOf(node.fields).at(-1)}`);
+  });
 }
 
 function addCall(effects: Effects, { funcname, args = [], agg_order }: FuncCall): void {

@@ -1,7 +1,7 @@
 import timers from 'node:timers';
 import type { QueryConfig } from 'pg';
 import type { Reply, Scheduler } from '../core/resource';
-import type { Result, Session } from './session';
+import type { Answer, Result, Session } from './session';
 import { CANCEL, FIND_WAITS } from './sql';
 
 const { setTimeout, clearTimeout } = timers;
@@ -56,7 +56,7 @@ export class Monitor {
   }
 
   /** Sends a statement without waiting for it, and calls `answer` when the server replies. */
-  start(session: Session, query: QueryConfig, answer: (reply: Reply<Result>) => void): void {
+  start(session: Session, query: QueryConfig, answer: Answer): void {
     const onReply = (reply: Reply<Result>): void => {
       if (statement.isVictim && 'error' in reply) {
         Object.assign(reply.error as Error, { code: '40P01', message: 'deadlock detected' });

@@ -4,18 +4,18 @@ import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';
 import { START_MS } from '../core/globals';
 import type { Inspector, ReadLog, Reply, Scheduler, Uncommitted } from '../core/resource';
-import { readsClock, reusesTimestamp, SAME_TIMESTAMP, TIED_TIMESTAMPS } from './changes';
+import { adviceOnTimestamps, readsClock } from './changes';
 import type { Connection } from './client';
 import { Contents } from './contents';
 import { copyData } from './copies';
-import type { Effects } from './effects';
+import { Effects } from './effects';
 import { PostgresInspector } from './inspector';
 import { Monitor } from './monitor';
 import { loadParser } from './parser';
 import { claimDatabase, describeRealClock, rehearseScripts, type Script } from './preflight';
 import { QueryChecker } from './query-checker';
 import { Rehearsal } from './rehearsal';
-import { type Driver, type Result, Session } from './session';
+import { type Answer, type Driver, type Result, Session } from './session';
 import * as sql from './sql';
 import { analyse } from './statements';
 import { StoredCode } from './stored-code';
@@ -73,8 +73,8 @@ export class PostgresServer {
   #linksOfRun: Link[] = [];
   /** The query of the current run whose commit is slow. */
   #uncommitted?: UncommittedQuery;
-  /** How the clock may have affected the current run, by standing still. */
-  readonly #advice = new Set<string>();
+  /** What the queries of the current run do, including those of the properties. */
+  #effectsOfRun = new Effects();
   /** The names of the columns that hold timestamps. */
   #timestamps: { name: string }[] = [];
   #clockMs = START_MS;
@@ -129,7 +129,7 @@ export class PostgresServer {
     if (!this.#hasBeenReset) await this.#readStoredCode();
     this.#hasBeenReset = true;
     this.#linksOfRun = [];
-    this.#advice.clear();
+    this.#effectsOfRun = new Effects();
     this.#uncommitted = undefined;
     this.#contents.startRun();
   }
@@ -229,7 +229,7 @@ export class PostgresServer {
 
   /** Returns sentences about how the simulated clock may have caused the failure of this run. */
   advise(): string[] {
-    return [...this.#advice];
+    return adviceOnTimestamps(this.#effectsOfRun, this.#timestamps);
   }
 
   /** BEGIN takes neither a snapshot nor a lock. It fixes now(), which matters once time has passed. */
@@ -264,17 +264,13 @@ export class PostgresServer {
     link.isImplicit = true;
   }
 
-  async #commitImplicitly(link: Link, answer: (reply: Reply<Result>) => void): Promise<void> {
+  async #commitImplicitly(link: Link, answer: Answer): Promise<void> {
     if (!link.isImplicit && !link.isClosed) return answer({ value: [] });
     link.isImplicit = false;
     await this.#send(link, { text: 'COMMIT' }, answer);
   }
 
-  async #sendUncommitted(
-    link: Link,
-    query: QueryConfig,
-    answer: (reply: Reply<Result>) => void,
-  ): Promise<Uncommitted> {
+  async #sendUncommitted(link: Link, query: QueryConfig, answer: Answer): Promise<Uncommitted> {
     const onConnection: QueryOnConnection = {
       effects: this.effectsOf(query.text),
       session: () => (link.isImplicit ? link.session : undefined),
@@ -298,11 +294,7 @@ export class PostgresServer {
     return reply;
   }
 
-  async #send(
-    link: Link,
-    query: QueryConfig,
-    answer: (reply: Reply<Result>) => void,
-  ): Promise<void> {
+  async #send(link: Link, query: QueryConfig, answer: Answer): Promise<void> {
     if (link.isClosed) return answer({ error: new ConnectionLost() });
     await this.#checker.refuseUnsupported(query);
     this.#checker.warnOfBlindSpots(query);
@@ -327,10 +319,8 @@ export class PostgresServer {
   async #prepare(session: Session, query: QueryConfig): Promise<QueryConfig> {
     await this.#setClock();
     const effects = this.effectsOf(query.text);
+    this.#effectsOfRun.include(effects);
     this.hasReadClock ||= readsClock(effects) && query.text !== this.options.schema;
-    if (reusesTimestamp(query, effects, this.#clockMs)) this.#advice.add(SAME_TIMESTAMP);
-    if (this.#timestamps.some(({ name }) => effects.events.has(`sort ${name}`)))
-      this.#advice.add(TIED_TIMESTAMPS);
     // Within a transaction, now() remains the time at which the transaction began.
     if (session.status === 'I' && (session.nowMs ?? START_MS) !== this.#clockMs) {
       session.nowMs = this.#clockMs;

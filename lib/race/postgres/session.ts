@@ -8,6 +8,8 @@ export type Driver = typeof import('pg');
 /** A list if the query has several statements. */
 export type Result = QueryResult | QueryResult[];
 
+export type Answer = (reply: Reply<Result>) => void;
+
 const CONNECT_TIMEOUT_MS = 30_000;
 
 /** A real connection. It serves run after run, because a new one costs as much as many queries. */

@@ -3,9 +3,7 @@
 import type { Autocommit, Pending, Reply, Uncommitted } from '../core/resource';
 import type { Effects, Trait } from './effects';
 import type { Monitor } from './monitor';
-import type { Result, Session } from './session';
-
-type Answer = (reply: Reply<Result>) => void;
+import type { Answer, Result, Session } from './session';
 
 /** The error of statements such as VACUUM, which refuse to run in a transaction. */
 const NEEDS_NO_TRANSACTION = '25001';

@@ -104,7 +104,7 @@ test('a failure of an optimistic lock on a timestamp names the clock as its caus
     assert.equal(violations, 1);
     return advice.join();
   };
-  const cause = /new timestamp was equal to the one that it compared/;
+  const cause = /tested a timestamp for equality/;
   assert.match(
     await adviceFor('updated_at = now() WHERE updated_at = $1', (row) => [row.updated_at]),
     cause,
