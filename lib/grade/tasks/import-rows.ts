@@ -133,7 +133,7 @@ class ImportRun {
 
   importRow(row: string): void {
     if (this.hasReturnedEarly) {
-      this.problem = `Your function returned ${this.progress()}, while the rest of its work was still running. Await all the work that it starts.`;
+      this.problem = `Your function returned ${this.progress()}, but the rest of its work was still running. Await all the work that it starts.`;
     }
     // Throwing ends a loop that would otherwise never stop.
     if (this.problem) throw new Error('The check has ended this import.');

@@ -34,7 +34,7 @@ function outcomeOf(token: number, file: number, before: Row, after: Row): Outcom
 
   const violation = `The fence should be ${expected.fence}, and the file should be ${expected.file}.`;
   const reason = isValid
-    ? `Token ${token} isn't stale, because \`fence\` was ${before.fence}, and file ${file} is newer than file ${before.file}, so it should have been published`
+    ? `Token ${token} isn't stale, because \`fence\` was ${before.fence}. File ${file} is newer than file ${before.file}, so it should have been published`
     : isStale
       ? `Token ${token} is stale, because another pod has written with token ${before.fence}, so nothing should have changed`
       : `The store already had file ${before.file}, so file ${file} should have been rejected without changing anything`;

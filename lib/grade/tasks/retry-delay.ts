@@ -92,11 +92,11 @@ function explain(
   const [min, max] = [Math.min(...delays), Math.max(...delays)];
   const when = `After failure number ${failures}`;
   if (min === max) {
-    return `${when}, every client gets the same delay of ${whole(min)} ms. Clients that are rejected together therefore retry together, however long they wait.`;
+    return `${when}, every client gets the same delay of ${whole(min)} ms. As a result, clients that are rejected together retry together, no matter how long they wait.`;
   }
   const cause = isNarrow(min, max)
-    ? `That range is too narrow to separate so many attempts of ${ATTEMPT_MS} ms each, so the clients keep colliding.`
-    : 'The row is idle for most of the time, because the delays are too long.';
+    ? `That range is too narrow for this many clients, because each attempt takes ${ATTEMPT_MS} ms, so they keep colliding.`
+    : 'The row is idle most of the time, because the delays are too long.';
   return `${when}, the delays were between ${whole(min)} and ${whole(max)} ms. ${cause}`;
 }
 

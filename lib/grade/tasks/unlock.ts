@@ -94,7 +94,7 @@ const release = ({ who, token }: Grant): Request => ({
         after.until === 'future' &&
         token !== before.token &&
         after.token !== before.token &&
-        `${who} no longer held the lock, but its release changed \`token\` from ${before.token} to ${after.token}, so the row no longer has its holder's token.`,
+        `${who} no longer held the lock, but its release changed \`token\` from ${before.token} to ${after.token}, which overwrote the current holder's token.`,
       violation: `The token should still be ${before.token}.`,
     };
   },
@@ -171,7 +171,7 @@ const UNLOCK: SqlTask = {
     },
     (run) => {
       run.circumstance =
-        'Your statement works for a lease of an hour, but A had a lease of 100 years.';
+        'Your statement works for a lease of an hour, but it failed here, where A had a lease of 100 years.';
       return handOver(run, acquireFor('100 years'));
     },
     (run) => run.setTimeZone(-8).then(() => handOver(run)),

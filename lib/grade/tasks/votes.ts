@@ -141,7 +141,7 @@ function problemOf(ending: Ending, run: Run): string | undefined {
   const { kind, value, atMs } = ending;
   const nodesThatAre = (state: State): number => states.filter((each) => each === state).length;
   if (kind === 'hung' && nodesThatAre('hung') === 0) {
-    return 'never returned, although no node hung. It has to finish whatever the replies are.';
+    return 'never returned, although no node hung. It has to return regardless of what the nodes reply.';
   }
   if (kind === 'hung') return `never returned. Wait at most ${TIMEOUT_MS} ms for each node.`;
   if (kind === 'threw') return `threw ${quote(value)} instead of returning the number of votes.`;
@@ -174,7 +174,7 @@ function causeOfMiscount(count: number, votes: number, atMs: number, run: Run): 
   if (count > votes) return "Only the reply `'OK'` is a vote.";
   const areAllFree = votes === states.length;
   if (areAllFree && replyTimesMs !== REPLY_TIMES_MS[0]) {
-    return `It counted faster replies correctly, so it gives up too early. A healthy node may need ${HEALTHY_MS} ms to reply.`;
+    return `It gives up too early: it counted fast replies correctly, but missed slower ones. A healthy node may need ${HEALTHY_MS} ms to reply.`;
   }
   const missed = states.findIndex((state, index) => state === 'free' && !replied.has(index));
   if (missed >= 0) {

@@ -28,8 +28,7 @@ export class NotRepeatable extends RaceError {
       `Not repeatable: ${path.length > 0 ? `after ${path.join('')}` : 'at the start'}, ` +
         `${difference}. Look for state that outlives a run (a variable outside the client, a ` +
         'cache, a table that the reset misses), or a decision that depends on a random id. ' +
-        'Rows that the reset has missed are still there, so the next search may pass although the code ' +
-        'has a race. Fix the reset before you search again.',
+        'If the reset missed some rows, they are still there and may hide a race in the next search.',
     );
   }
 }

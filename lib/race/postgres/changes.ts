@@ -9,12 +9,12 @@ const COUNTS_CHANGES = /^(INSERT|UPDATE|DELETE|MERGE)$/;
 const NEVER_CHANGES = /^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|SHOW)$/;
 
 const SAME_TIMESTAMP =
-  'In this run, a query tested a timestamp for equality. Simulated time stands still between requests, ' +
-  'so a write may have stored the same value again, which is rare on a real server. For an optimistic ' +
-  'lock, a version number works with both clocks.';
+  'In this run, a query tested a timestamp for equality. Simulated time stands still between ' +
+  'requests, so a write may have stored the same value again, which is rare on a real server. For ' +
+  "optimistic locking, use a version number, which doesn't depend on the clock.";
 const TIED_TIMESTAMPS =
-  'In this run, a query sorted by a timestamp. Simulated time stands still between requests, so rows ' +
-  'from different transactions may have tied in its ORDER BY, which is rare on a real server.';
+  'In this run, a query sorted by a timestamp. Simulated time stands still between requests, so ' +
+  'rows from different transactions may have tied in the ORDER BY, which is rare on a real server.';
 
 /** Whether a reply shows that its query changed no row and acquired no advisory lock. */
 export function changedNothing(effects: Effects, reply: Reply): boolean {

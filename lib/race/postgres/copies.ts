@@ -16,7 +16,7 @@ const UNDEFINED_TABLE = '42P01';
 const MAX_NAMES = 10;
 const REACHES_ALL = 'the reset empties every schema, so there is nowhere to keep a copy';
 const HAS_POLICY =
-  'the copy lacks any rows that row-level security hides. Restoring only adds back the missing rows that race could see';
+  'the copy omits rows that row-level security hides. Restoring only reinserts copied rows that are missing';
 const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
 
 /** With these settings, the text of a value is exact, and can be read with any other settings. */
@@ -58,7 +58,7 @@ export async function copyData(
 
   const [{ name: schema, isNew }] = await session.rows<Record<string, string>>(CHOOSE_SCHEMA);
   const cause = obstacle
-    ? `A trial run can't show which rows this search will destroy (${shorten(obstacle.message, 200)})`
+    ? `It isn't possible to predict which rows this search will destroy (${shorten(obstacle.message, 200)})`
     : `This search will delete or overwrite more than ${FEW_ROWS} rows`;
   let id: string | undefined;
   try {
@@ -71,8 +71,8 @@ export async function copyData(
     await session.discard();
     if (error !== TOO_LARGE) return warnOfNoCopy(sources, (error as Error).message);
     throw new RaceError(
-      `${cause}. However, with a copy of ${namesOf(sources)}, the schema ${schema} would exceed its ` +
-        `limit of ${MAX_MEGABYTES} MB, so race has changed nothing. ${IF_DISPOSABLE} Otherwise, use ` +
+      `${cause}. race would first copy ${namesOf(sources)}, but the schema ${schema} would then exceed ` +
+        `its limit of ${MAX_MEGABYTES} MB, so nothing has been changed. ${IF_DISPOSABLE} Otherwise, use ` +
         `another database. If you have old copies that you don't need, run DROP SCHEMA ${schema} CASCADE.`,
     );
   }
@@ -143,9 +143,9 @@ function digestsOf(sources: Source[]): string {
 function announce(cause: string, sources: Source[], restore: string): void {
   const role = sources.every(({ isOwned }) => isOwned) ? '' : ' as a superuser';
   console.error(
-    `${cause}, so race has copied ${namesOf(sources)}. To bring back the present rows, and discard ` +
-      `any later ones, run this${role}:\n  ${restore}\nThe tables must have their present columns ` +
-      `by then. If you restore several copies, begin with the newest. ${IF_DISPOSABLE}`,
+    `${cause}, so race has copied ${namesOf(sources)}. To restore these tables to their state before ` +
+      `this search, discarding later changes, run this${role}:\n  ${restore}\nRestoring needs the same ` +
+      `columns as the tables have now. Restore several copies from newest to oldest. ${IF_DISPOSABLE}`,
   );
   const partial = sources.filter(({ hasPolicy }) => hasPolicy);
   if (partial.length > 0) warnOfNoCopy(partial, HAS_POLICY);

@@ -102,11 +102,11 @@ export async function describeRealClock(
     .map(({ statement }) => `\n  ${statement.replaceAll(/pg_catalog\.(?=\w+\()/g, '')}`)
     .filter((statement) => !analyse(statement).effects.realClock);
   const advice =
-    'To replace the defaults, add these statements to { schema }. The change is permanent, but other sessions still get the real time.';
+    'To redefine the defaults, add these statements to { schema }. They alter the tables permanently, but outside race the new defaults still use the real clock.';
   return (
     `These definitions read the real clock instead of the simulated one: ${names.join(', ')}. ` +
-    "Replace them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +
-    "decision depends on them. CREATE TABLE IF NOT EXISTS doesn't replace an existing table." +
+    "Redefine them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +
+    "decision depends on them. CREATE TABLE IF NOT EXISTS isn't enough, because it skips existing tables." +
     (fixes.length > 0 ? ` ${advice}${fixes.join('')}` : '')
   );
 }

@@ -65,8 +65,8 @@ export class QueryChecker {
     for (const { name, deferred, event } of this.deferrableTriggers) {
       if (!effects.events.has(event) || (deferred === 'false' && !this.#hasDeferredAny)) continue;
       warn(
-        `The deferred trigger ${shorten(name, 100)} runs in the same step as its commit, although on a ` +
-          'real server two transactions can both pass its check before either commits. That race is ' +
+        `race runs the deferred trigger ${shorten(name, 100)} and COMMIT as one step. On a real server, ` +
+          "however, two transactions can both pass the trigger's check before either commits. That is " +
           'only tested if the clients send SET CONSTRAINTS ALL IMMEDIATE before COMMIT.',
       );
     }

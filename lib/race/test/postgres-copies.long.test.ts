@@ -149,7 +149,7 @@ test('only copies above the limit are refused, and then nothing has changed', as
   await search(tester, "UPDATE wide SET text = 'z' WHERE text = 'y'");
   const state = await stateOf(db);
   const reset = "TRUNCATE wide; SELECT setval('owner_id_seq', 1)";
-  const refusal = /copy of public\.wide.* limit of 100 MB.*disposable: true/;
+  const refusal = /first copy public\.wide.* limit of 100 MB.*disposable: true/;
   await db.query("INSERT INTO wide VALUES ('new')");
   await assert.rejects(search(tester, reset), refusal, 'The earlier copy counts.');
   await db.query('INSERT INTO wide TABLE wide');
@@ -223,5 +223,5 @@ test("a table that another session has locked doesn't matter, and dblink isn't r
   assert.deepEqual(printed, []);
   await other.query('ROLLBACK');
   await search(db, "SELECT dblink_exec('TRUNCATE owner')");
-  assert.match(printed[0], /trial run can't show.*dblink.*has copied public\.owner/);
+  assert.match(printed[0], /isn't possible to predict.*dblink.*has copied public\.owner/);
 });

@@ -171,7 +171,7 @@ test('a pass that read the clock suggests a pause, which finds a ledger that sor
     assert.match(`${pass}`, STILL_CLOCK);
     const failure = await race({ ...options, faults: { pauses: [1] } });
     assert.equal(failure.violations, 1);
-    assert.match(`${failure}`, /may have tied in its ORDER BY/);
+    assert.match(`${failure}`, /may have tied in the ORDER BY/);
     assert.doesNotMatch(`${failure}`, STILL_CLOCK);
   }
 });

@@ -270,7 +270,7 @@ test('a reset that misses a table is refused when that changes what clients send
     ...twice(async ({ db }) => (await db.query(claim)).rowCount && db.query(add(1))),
     shared: { db: onPostgres(server.url, RESET, { schema }) },
   });
-  await assert.rejects(search, /Not repeatable.*the next search may pass/);
+  await assert.rejects(search, /Not repeatable.*may hide a race in the next search/);
 });
 
 test("what isn't supported is refused by name, but not within a string", async () => {

@@ -24,7 +24,7 @@ const RIGHT: Record<string, Answer> = {
 };
 
 const IN_STEP =
-  /With 50 clients, each client wasted 24\.5 attempts on average, and the limit is 12\. .* every client gets the same delay.* however long they wait\.$/;
+  /With 50 clients, each client wasted 24\.5 attempts on average, and the limit is 12\. .* every client gets the same delay.* no matter how long they wait\.$/;
 
 const WRONG: Record<string, [Answer, RegExp]> = {
   'no jitter': [(n) => 100 * 2 ** n, IN_STEP],
