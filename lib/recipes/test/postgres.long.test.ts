@@ -1,7 +1,9 @@
 // The situations that only the recipe for PostgreSQL has to survive.
 import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
+import { promisify } from 'node:util';
 import { countBy, range, times } from 'lodash';
 import { Pool } from 'pg';
 import { startPostgres } from '../../real';
@@ -15,7 +17,7 @@ import {
   startPgBouncer,
 } from './servers';
 
-const { createLockPools, LOCKS_TABLE, postgresLock, withLock } = copyRecipe('postgres-lock');
+const { createLockPools, LOCKS_TABLE, postgresLock, withLock, file } = copyRecipe('postgres-lock');
 const HOLD_ROW = indentedAfter('postgres-lock', 'To stop the next grant').at(-1)!;
 const ONE_ATTEMPT = { ttlMs: HOUR, waitMs: 0 };
 
@@ -105,11 +107,61 @@ test('the pools have timeouts and keepalives, which the configuration can overri
   assert.deepEqual([options.max, options.keepAlive], [9, false]);
 });
 
-test('`end` closes both pools', async (t) => {
-  const pools = createLockPools({ connectionString: (await start(t)).server.url, ...NO_TIMEOUTS });
-  await postgresLock(pools, 'job').acquire('a', HOUR);
-  await pools.end();
-  assert.deepEqual([pools.waiters.ended, pools.holders.ended], [true, true]);
+test('`end` closes both pools, and waits for a connection that is in use', async (t) => {
+  const { server } = await start(t);
+  for (const name of ['waiters', 'holders'] as const) {
+    const pools = createLockPools({ connectionString: server.url, ...NO_TIMEOUTS });
+    await postgresLock(pools, name).acquire('a', HOUR);
+    const connection = await pools[name].connect();
+    setImmediate(() => connection.release());
+    await pools.end();
+    assert.deepEqual([pools.waiters.ended, pools.holders.ended], [true, true]);
+  }
+});
+
+test("idle pools don't keep a process running that never calls `end`", async (t) => {
+  const { server } = await start(t);
+  const config = { connectionString: server.url, ...NO_TIMEOUTS };
+  const program = `const { createLockPools, postgresLock } = require(process.argv[1]);
+    const pools = createLockPools(JSON.parse(process.argv[2]));
+    postgresLock(pools, 'job').acquire('a', 1000).then(() => setImmediate(() => {
+      const active = process.getActiveResourcesInfo().filter((each) => /TCP|Timeout/.test(each));
+      process.stdout.write(JSON.stringify(active), () => process.exit());
+    }));`;
+  const args = ['-e', program, file, JSON.stringify(config)];
+  assert.equal((await promisify(execFile)(process.execPath, args)).stdout, '[]');
+});
+
+test('clients in different time zones agree on when a lease expires', async (t) => {
+  const { server, lockPools } = await start(t);
+  const [west, east] = ['-8', '9'].map((hours) => {
+    const url = new URL(server.url);
+    url.searchParams.set('options', `-c timezone=${hours}`);
+    return postgresLock(lockPools(url.href), 'job');
+  });
+  assert.equal(await west.acquire('a', HOUR), 1);
+  assert.equal(await east.acquire('b', HOUR), null);
+  assert.equal(await east.renew('a', HOUR), true);
+});
+
+test('a request that has waited uses the time at which its wait ended', async (t) => {
+  const { server, lockPools } = await start(t);
+  const [lock, transaction] = [postgresLock(lockPools(), 'job'), await server.connect()];
+  /** Blocks a request, and lets the current lease expire while that request is waiting. */
+  async function expireDuring(request: () => Promise<unknown>): Promise<unknown> {
+    await transaction.query('BEGIN; LOCK TABLE locks');
+    const reply = request();
+    while ((await server.query('SELECT 1 FROM pg_locks WHERE NOT granted')).length === 0);
+    await transaction.query(`UPDATE locks SET until = clock_timestamp();
+      DROP TABLE IF EXISTS expired; CREATE TABLE expired AS SELECT until FROM locks; COMMIT`);
+    return reply;
+  }
+  await lock.acquire('a', HOUR);
+  assert.equal(await expireDuring(() => lock.renew('a', HOUR)), false);
+  assert.equal(await expireDuring(() => lock.acquire('b', HOUR)), 2);
+  const fullTtl = `SELECT locks.until >= expired.until + interval '1 hour' AS "hasFullTtl"`;
+  assert.deepEqual(await server.query(`${fullTtl} FROM locks, expired`), [{ hasFullTtl: true }]);
+  await transaction.close();
 });
 
 test("ten jobs that occupy the application's whole pool can renew their leases", async (t) => {
@@ -226,6 +278,16 @@ test("a missing table is reported as unavailable, without a request on the holde
     (thrown) => thrown,
   );
   assert.deepEqual([error.name, error.cause.code], ['LockUnavailableError', '42P01']);
+  assert.equal(ofHolders.mock.callCount(), 0);
+});
+
+test("a client that finds the lock busy leaves the holders' idle connection alone", async (t) => {
+  const pools = (await start(t)).lockPools();
+  const lock = postgresLock(pools, 'job');
+  await lock.acquire('a', HOUR);
+  const ofHolders = t.mock.method(pools.holders, 'connect');
+  assert.equal(await lock.acquire('b', HOUR), null);
+  await lock.release('b');
   assert.equal(ofHolders.mock.callCount(), 0);
 });
 
