@@ -48,9 +48,9 @@
 // - To stop the next grant until a transaction of yours has ended, begin that
 //   transaction with the following query, and give up if it fails or returns
 //   no row. It needs the UPDATE privilege on a column of the table. Don't use
-//   FOR SHARE, which would also block your own renewals. If that process
-//   freezes, the lock stays busy until idle_in_transaction_session_timeout,
-//   which is off by default, so set it for the transaction's role.
+//   FOR SHARE, which would also block your own renewals. Set
+//   idle_in_transaction_session_timeout for the transaction's role, because a
+//   client that freezes in the transaction blocks the lock until that timeout.
 //     SELECT 1 FROM locks WHERE name = $1 AND token = $2 FOR KEY SHARE
 import { randomUUID } from 'node:crypto';
 import { escapeLiteral, Pool, type PoolConfig } from 'pg';
@@ -63,8 +63,8 @@ export const LOCKS_TABLE = `
 
 /**
  * A renewal that has to wait for a connection can lose the lease. Renewals
- * therefore share their pool with neither your work nor the waiting clients.
- * If you create the pools yourself, give `holders` the settings below.
+ * therefore have a pool that runs neither your work nor the waiters' requests.
+ * If you create the pools yourself, configure them as `createLockPools` does.
  */
 export interface LockPools {
   waiters: Pool;
@@ -75,35 +75,32 @@ export interface LockPools {
 export function createLockPools(
   config: PoolConfig,
 ): LockPools & { end(): Promise<void> } {
-  function createPool(defaults: PoolConfig): Pool {
+  function createPool(overrides: PoolConfig): Pool {
     const pool = new Pool({
       max: 2,
       connectionTimeoutMillis: 5000,
       query_timeout: 5000,
       allowExitOnIdle: true,
-      ...defaults,
+      keepAlive: true, // This stops a firewall from dropping idle connections.
+      keepAliveInitialDelayMillis: 30_000,
       ...config,
+      ...overrides,
     });
     // Without this listener, losing an idle connection would end the process.
     return pool.on('error', (error) => log('A connection was lost', error));
   }
   const waiters = createPool({});
-  // Holders keep their connections, because the server may have none to spare
-  // later. The keepalives stop a firewall from dropping those connections.
-  const holders = createPool({
-    idleTimeoutMillis: 0,
-    keepAlive: true,
-    keepAliveInitialDelayMillis: 30_000,
-  });
+  // Holders keep their connections, because the server may later be full.
+  const holders = createPool({ idleTimeoutMillis: 0 });
   async function end(): Promise<void> {
     await Promise.all([waiters.end(), holders.end()]);
   }
   return { waiters, holders, end };
 }
 
-// At a stricter level, even requests for different locks make each other fail.
-// The statements of one request form one transaction, so this setting affects
-// nothing else, even through PgBouncer.
+// At a stricter isolation level, even requests for different locks can make
+// each other fail. The statements of one request form one transaction, so this
+// setting affects nothing else, even through PgBouncer.
 const READ_COMMITTED = 'SET TRANSACTION ISOLATION LEVEL READ COMMITTED';
 
 // clock_timestamp() keeps advancing while a statement waits, unlike now().
@@ -143,7 +140,7 @@ export function postgresLock(
   const granted = new Set<string>();
   return {
     async acquire(owner, ttlMs) {
-      // We only ask for a lease if we have a connection on which to renew it.
+      // We open a connection for the renewals before we ask for a lease.
       if (holders.idleCount === 0) await openConnection(holders);
       const token = await query(waiters, ACQUIRE, [name, owner, ttlMs]);
       if (token !== null) granted.add(owner);
@@ -153,7 +150,7 @@ export function postgresLock(
       (await query(holders, RENEW, [name, owner, ttlMs])) !== null,
     release(owner) {
       const send = (pool: Pool) => query(pool, RELEASE, [name, owner]);
-      // A client whose request has failed also releases, but it isn't a holder.
+      // A waiter whose request has failed also releases, on the waiters' pool.
       if (!granted.delete(owner)) return send(waiters);
       // The holders' connection may have died while it was idle.
       return send(holders).catch(() => send(waiters));
@@ -161,7 +158,10 @@ export function postgresLock(
   };
 }
 
-/** The callback returns the connection before it can emit an unheard error. */
+/**
+ * Leaves an idle connection in the pool. With `await pool.connect()`, an error
+ * on the new connection would briefly have no listener, and end the process.
+ */
 function openConnection(pool: Pool): Promise<void> {
   return new Promise((resolve, reject) =>
     pool.connect((error, _, done) => (error ? reject(error) : resolve(done()))),
@@ -174,7 +174,8 @@ async function query(
   sql: string,
   values: (string | number)[],
 ): Promise<number | null> {
-  // A request with two statements can't have parameters, so we escape them.
+  // A request with two statements can't have parameters, so we insert the
+  // escaped values into its text.
   const text = sql.replace(/\$(\d)/g, (_, position) =>
     escapeLiteral(String(values[position - 1])),
   );
@@ -291,7 +292,7 @@ async function release(lock: LockService, owner: string): Promise<void> {
   });
 }
 
-/** Prints only an error's message or code, as other fields may hold secrets. */
+/** Prints only the message or code, because other fields may hold secrets. */
 function log(what: string, error: unknown): void {
   const { message, code } = Object(error);
   console.error(`Lock: ${what}: ${message || code || error}`);
@@ -315,7 +316,7 @@ function msSince({ monotonic, timeOfDay }: Instant): number {
   return Math.max(performance.now() - monotonic, Date.now() - timeOfDay);
 }
 
-/** Also returns when the successful request was sent. */
+/** Returns the token, and the time at which its request was sent. */
 async function waitForLock(
   lock: LockService,
   owner: string,
@@ -332,7 +333,7 @@ async function waitForLock(
       if (Number.isSafeInteger(token)) return { token, sentAt };
       // Above 2 ** 53, several holders' tokens are rounded to the same number.
       await release(lock, owner);
-      const why = `The lock's counter, ${token}, is not a safe integer.`;
+      const why = `The lock's counter, about ${token}, is not a safe integer.`;
       throw new LockUnavailableError(why, { cause: new RangeError(why) });
     }
     const leftMs = deadline - performance.now();

@@ -44,7 +44,7 @@
 // - Tokens can repeat after a failover, and after restoring a backup.
 // - Each name leaves the key token:NAME. Never delete it, because it holds the
 //   counter.
-// - The lock doesn't work on Redis Cluster, even with a hash tag in its name.
+// - Redis Cluster isn't supported, even with a hash tag in the lock's name.
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
 
@@ -57,16 +57,18 @@ export function createLockClient(url: string): Redis {
     commandTimeout: 5000, // A request fails if its reply takes longer.
     socketTimeout: 4000, // A connection that has gone silent is replaced.
     retryStrategy(attempt) {
-      // ioredis resends unanswered requests when it has reconnected. After a
-      // longer outage, it could resend an acquire but discard its release.
+      // In a long outage, ioredis discards new requests, such as a release, but
+      // would later resend an unanswered acquire. We therefore let it resend
+      // requests only if its first attempt to reconnect succeeds.
       redis.options.autoResendUnfulfilledCommands = attempt === 1;
       return 500; // The default delay can grow to several seconds.
     },
   });
-  // Every attempt to reconnect emits an error, so we don't log repetitions.
+  // Every attempt to reconnect emits an error, so we log only new messages.
   const logged = new Set<string>();
   redis.on('ready', () => logged.clear());
   redis.on('error', (error) => {
+    Reflect.deleteProperty(error, 'command'); // It can contain the password.
     if (!logged.has(error.message)) log('The connection failed', error);
     logged.add(error.message);
   });
@@ -97,7 +99,10 @@ export function redisLock(redis: Redis, name: string): LockService {
     },
     renew: async (owner, ttlMs) =>
       Number(await redis.eval(RENEW, 1, key, owner, ttlMs)) === 1,
-    release: (owner) => redis.eval(RELEASE, 1, key, owner),
+    release(owner) {
+      const send = () => redis.eval(RELEASE, 1, key, owner);
+      return send().catch(send); // The first may have been lost in an outage.
+    },
   };
 }
 
@@ -209,7 +214,7 @@ async function release(lock: LockService, owner: string): Promise<void> {
   });
 }
 
-/** Prints only an error's message or code, as other fields may hold secrets. */
+/** Prints only the message or code, because other fields may hold secrets. */
 function log(what: string, error: unknown): void {
   const { message, code } = Object(error);
   console.error(`Lock: ${what}: ${message || code || error}`);
@@ -233,7 +238,7 @@ function msSince({ monotonic, timeOfDay }: Instant): number {
   return Math.max(performance.now() - monotonic, Date.now() - timeOfDay);
 }
 
-/** Also returns when the successful request was sent. */
+/** Returns the token, and the time at which its request was sent. */
 async function waitForLock(
   lock: LockService,
   owner: string,
@@ -250,7 +255,7 @@ async function waitForLock(
       if (Number.isSafeInteger(token)) return { token, sentAt };
       // Above 2 ** 53, several holders' tokens are rounded to the same number.
       await release(lock, owner);
-      const why = `The lock's counter, ${token}, is not a safe integer.`;
+      const why = `The lock's counter, about ${token}, is not a safe integer.`;
       throw new LockUnavailableError(why, { cause: new RangeError(why) });
     }
     const leftMs = deadline - performance.now();

@@ -160,7 +160,7 @@ for (const {
           await setCounter(connection, counter);
           await assert.rejects(run(), {
             name: 'LockUnavailableError',
-            message: /^The lock's counter, -?\d+, is not a safe integer\.$/,
+            message: /^The lock's counter, about -?\d+, is not a safe integer\.$/,
           });
           assert.equal(await holder(connection), null);
         }

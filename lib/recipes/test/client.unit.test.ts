@@ -2,7 +2,13 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { assertNoRace, inMemory } from '../../race';
-import { type Lease, LeaseLostError, type LockService, withLock } from '../postgres-lock';
+import {
+  createLockPools,
+  type Lease,
+  LeaseLostError,
+  type LockService,
+  withLock,
+} from '../postgres-lock';
 import { RECIPES, textOf } from './project';
 import { captureLog } from './servers';
 
@@ -294,4 +300,12 @@ test('a renewal that ends after the work leaves no timer to keep the process run
     mock.restore();
     assert.equal(mock.callCount(), 0);
   }
+});
+
+test("the application's own idleTimeoutMillis doesn't close the holders' connections", () => {
+  const { waiters, holders } = createLockPools({ idleTimeoutMillis: 5000 });
+  assert.deepEqual(
+    [waiters.options.idleTimeoutMillis, holders.options.idleTimeoutMillis],
+    [5000, 0],
+  );
 });

@@ -1,6 +1,7 @@
 // The situations that only the recipe for Redis has to survive.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { inspect } from 'node:util';
 import type { Redis } from 'ioredis';
 import { freePort } from '../../real/servers/server';
 import { copyRecipe, indentedAfter } from './project';
@@ -126,4 +127,41 @@ test('on Redis Cluster, a hash tag only helps if the node happens to own its slo
   assert.equal(await withLock(redisLock(client, '{b}'), WAITING, tokenOf), 1);
   await assert.rejects(redisLock(client, '{a}').acquire('a', HOUR), /MOVED 15495/);
   await assert.rejects(redisLock(client, 'b').acquire('a', HOUR), /CROSSSLOT/);
+});
+
+test('a release that was dropped in a longer outage is sent again', async (t) => {
+  captureLog(t);
+  const proxy = await startFaultyProxy(t, (await startRedisWith(t, [])).url);
+  const client = await connect(t, proxy.url);
+  const lock = redisLock(client, 'job');
+  await lock.acquire('a', HOUR);
+  proxy.silence();
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  client.options.commandTimeout = HOUR;
+  const released = lock.release('a').catch(() => {});
+  withoutTimeouts(client);
+  proxy.setDown(true);
+  proxy.cut();
+  for (const isDown of [true, true, false]) {
+    await next(client, 'reconnecting');
+    proxy.setDown(isDown);
+    t.mock.timers.tick(1);
+  }
+  await next(client, 'ready');
+  t.mock.timers.tick(HOUR);
+  t.mock.timers.reset();
+  await released;
+  assert.equal(await client.get('lock:job'), null);
+});
+
+test('the error after a wrong password does not contain the password', async (t) => {
+  const log = captureLog(t);
+  const url = Object.assign(new URL((await startRedisWith(t, [])).url), { password: 'S3CRET' });
+  const client = withoutTimeouts(createLockClient(url.href));
+  t.after(() => client.disconnect());
+  const error = await redisLock(client, 'job')
+    .acquire('a', HOUR)
+    .catch((cause) => cause);
+  assert.match(error.message, /WRONGPASS/);
+  assert.doesNotMatch(inspect([error, log()], { depth: null }), /S3CRET/);
 });
