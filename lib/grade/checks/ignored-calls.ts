@@ -27,13 +27,12 @@ export class IgnoredCalls {
 
   /** Returns an imitation of a call's promise, because `await` bypasses a native promise's `then`. */
   track<Value>(name: string, promise: Promise<Value>): Promise<Value> {
-    const imitation: Promise<Value> = Object.assign(Object.create(Promise.prototype), {
-      // oxlint-disable-next-line no-thenable -- `await` calls this method, which is how the wait is detected
-      then: (...handlers: Parameters<Promise<Value>['then']>) => {
-        this.names.delete(imitation);
-        return promise.then(...handlers);
-      },
-    });
+    const imitation: Promise<Value> = Object.create(Promise.prototype);
+    // oxlint-disable-next-line no-thenable -- `await` calls this method, which is how the wait is detected
+    imitation.then = (onValue, onError) => {
+      this.names.delete(imitation);
+      return promise.then(onValue, onError);
+    };
     this.names.set(imitation, name);
     return imitation;
   }

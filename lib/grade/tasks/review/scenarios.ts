@@ -1,5 +1,7 @@
 // The situations in which every function of lesson 22 is tried, and the rules that they all share.
+import isEqual from 'lodash/isEqual';
 import mapValues from 'lodash/mapValues';
+import uniqWith from 'lodash/uniqWith';
 import type { RaceHandles, RaceViews } from '../../../race/browser';
 import { listOf } from '../../../race/core/format';
 import { literal, quote, quoteValue } from '../../checks/message';
@@ -91,8 +93,8 @@ export function* scenariosFor<Args extends unknown[]>(
   yield scenario(unrelated, { invariants, search: { replay: '' } });
 
   const pairs = cases.filter(({ calls }) => calls.length === 2);
-  for (const each of pairs) {
-    const alone = { ...each, calls: each.calls.slice(0, 1) };
+  const firstCalls = pairs.map((each) => ({ ...each, calls: each.calls.slice(0, 1) }));
+  for (const alone of uniqWith(firstCalls, isEqual)) {
     for (const outage of outages(['db', 'api'])) yield scenario(alone, outage);
   }
 
@@ -162,8 +164,8 @@ function scenarioOf<Args extends unknown[]>(
     (rule: (...args: [...Parameters<Rule<Args>>, Record<string, Ending>]) => string | undefined) =>
     (servers: RaceViews<Servers>, returned: Record<string, unknown>): string | undefined => {
       const endings = returned as Record<string, Ending>;
-      const made = Object.entries(argsByClient).map(([client, args]) => {
-        return { client, args, result: endings[client]?.result };
+      const made = calls.map((args, i) => {
+        return { client: CLIENTS[i], args, result: endings[CLIENTS[i]]?.result };
       });
       const problem = rule(servers, made, endings);
       return problem && `${introduction} ${problem}`;
@@ -224,7 +226,8 @@ function findUnfinishedCall(
   endings: Record<string, Ending>,
   hasOutage: boolean,
 ): string | undefined {
-  for (const [client, { thrown, unawaited }] of Object.entries(endings)) {
+  for (const client in endings) {
+    const { thrown, unawaited } = endings[client];
     if (unawaited)
       return `${client} returns while its call to \`${unawaited}\` is still in progress. Put \`await\` before that call, so that the function doesn't continue too early.`;
     if (thrown && !hasOutage)
@@ -247,12 +250,12 @@ function findEndlessWait(
   _calls: unknown,
   endings: Record<string, Ending>,
 ): string | undefined {
+  if (waiting.length === 0) return undefined;
   const stuck = waiting.find(({ key }) => holders.get(key)! in endings);
   if (stuck)
     return `${describeAbandonedLock(holders.get(stuck.key), stuck.key)}, so ${stuck.client} waits forever.`;
   const isWaiting = (name?: string): boolean => waiting.some(({ client }) => client === name);
-  if (waiting.length === 0 || !waiting.every(({ key }) => isWaiting(holders.get(key))))
-    return undefined;
+  if (!waiting.every(({ key }) => isWaiting(holders.get(key)))) return undefined;
   const waits = waiting.map(
     ({ client, key }) =>
       `${client} waits for ${quoteValue(key)}, which ${holders.get(key)} ${holders.get(key) === client ? 'itself ' : ''}holds`,

@@ -1,5 +1,6 @@
 // The lock service, the database and the API on which the pull requests of lesson 22 run.
-import { inMemory, type RaceResource, type Remote } from '../../../race/browser';
+import type { RaceResource, Remote } from '../../../race/browser';
+import { direct } from '../direct';
 
 /** A user's tokens for another company's API. */
 export interface Login {
@@ -157,8 +158,8 @@ export function serversWith(rows: Rows, outage?: Outage): Servers {
   const failingAt = (server: Outage['server']): number | undefined =>
     outage?.server === server ? outage.request : undefined;
   return {
-    lock: inMemory(() => new LockService()),
-    db: inMemory(() => new Database(rows, failingAt('db'))),
-    api: inMemory(() => new Api(failingAt('api'))),
+    lock: direct(() => new LockService()),
+    db: direct(() => new Database(rows, failingAt('db'))),
+    api: direct(() => new Api(failingAt('api'))),
   };
 }
