@@ -14,9 +14,8 @@ import {
   type RaceStep,
   type RaceViews,
 } from '../../race/browser';
-import { raceTimeline } from '../../show/race';
-import type { Shown } from '../../show/shown';
 import { words } from '../../show/words';
+import { drawFailedRun } from './failed-run';
 import { IgnoredCalls } from './ignored-calls';
 import { oneLine, quote } from './message';
 import { failed, passed, UnreadableAnswer, type Verdict } from './question';
@@ -58,9 +57,6 @@ export interface Scenario<Shared extends RaceShared> extends Pick<
 
 /** This is a count instead of a time, so that a verdict doesn't depend on the machine. */
 const MAX_ORDERINGS = 1_000;
-const MAX_DRAWN_STEPS = 20;
-/** This is enough to show how an endless run repeats itself. */
-const MAX_ENDLESS_STEPS = 12;
 
 /**
  * Searches the scenarios in order, and fails with the simplest wrong run of the first that has one.
@@ -99,10 +95,14 @@ async function search<Shared extends RaceShared>(
   let problem: string | undefined;
   const calls: Record<string, IgnoredCalls> = {};
   const isExempt = (): boolean => losesNothing.some((name) => calls[name].hasLostMessage);
+  const reword = (reason: string): string => scenario.messageIfUnrepeatable ?? inOwnTerms(reason);
   const asProperty =
     (rule: Rule<Shared>): RaceProperty<Shared> =>
-    async (views, { returned }) =>
-      isExempt() || !(problem = await rule(views, returned));
+    (views, { returned }) => {
+      const found = isExempt() ? undefined : rule(views, returned);
+      // Most rules aren't `async`, and awaiting each of them after each step would be slow.
+      return found ? Promise.resolve(found).then((message) => !(problem = message)) : true;
+    };
 
   const result = await race<RaceShared>({
     shared,
@@ -127,12 +127,13 @@ async function search<Shared extends RaceShared>(
     maxMs: Infinity,
     onProgress: () => {},
   } as RaceOptions).catch((error: unknown) => {
-    throw error instanceof RaceError ? refusal(error.message, scenario) : error;
+    throw error instanceof RaceError ? new UnreadableAnswer(reword(error.message)) : error;
   });
 
   const { counterexample, cutRun, gaps } = result;
   const run = counterexample ?? cutRun;
-  if (!run && gaps.length > 0 && !scenario.allowsGaps) throw refusal(gaps[0], scenario);
+  if (!run && gaps.length > 0 && !scenario.allowsGaps)
+    return { result, failure: failed(reword(gaps[0])) };
   if (!run) return { result };
   const cause =
     scenario.findCause?.(run.steps) ??
@@ -141,7 +142,7 @@ async function search<Shared extends RaceShared>(
     ? (describeEnd(counterexample.failure) ?? problem)
     : `Your function still hadn't finished after ${words(run.steps.length)} steps, so the check stopped the run. ${scenario.adviceIfEndless ?? 'Look for a loop that repeats without making progress.'}`;
   const message = [cause, scenario.setting, effect].filter(Boolean).join(' ');
-  return { result, failure: failed(message, draw(run, scenario)) };
+  return { result, failure: failed(message, drawFailedRun(run, scenario.prepareDrawing)) };
 }
 
 function describeEnd(failure: RaceFailure): string | undefined {
@@ -152,24 +153,11 @@ function describeEnd(failure: RaceFailure): string | undefined {
   return `Your function threw ${quote(error)} when ${failure.client} ran it.`;
 }
 
-function draw(run: RaceShownRun, { prepareDrawing }: Pick<Scenario<{}>, 'prepareDrawing'>): Shown {
-  const shown = prepareDrawing?.(run) ?? { steps: run.steps };
-  const maxSteps = run.failure ? MAX_DRAWN_STEPS : MAX_ENDLESS_STEPS;
-  // A rule at the end of a run doesn't belong to any one step, so no step is marked for it.
-  const failure = run.failure?.kind === 'atEnd' ? undefined : run.failure;
-  if (shown.steps.length <= maxSteps) return raceTimeline({ ...shown, failure });
-  const start = { ...shown, steps: shown.steps.slice(0, maxSteps), failure: undefined };
-  return raceTimeline(start, `The first ${maxSteps} steps of the run`);
-}
-
 /** Rewords a complaint of `race`, whose advice is about options that the learner doesn't have. */
-function refusal(reason: string, scenario: { messageIfUnrepeatable?: string }): UnreadableAnswer {
-  let message = oneLine(reason.replace(/(?<=can't schedule\.)[^]*/, ''));
+function inOwnTerms(reason: string): string {
   if (/^. waits for something/.test(reason))
-    message =
-      'Your function waits for something other than a request or a timer, such as a promise that is never resolved.';
+    return 'Your function waits for something other than a request or a timer, such as a promise that is never resolved.';
   if (/^(Not repeatable|After the same replies|\S+ \S+ was used outside)/.test(reason))
-    message =
-      'Your function seems to keep something in a variable from one call to the next. The clients stand for different processes, and the check restarts them for every run, so declare that variable inside your function.';
-  return new UnreadableAnswer(scenario.messageIfUnrepeatable ?? message);
+    return 'Your function seems to keep something in a variable from one call to the next. The clients stand for different processes, and the check restarts them for every run, so declare that variable inside your function.';
+  return oneLine(reason.replace(/(?<=can't schedule\.)[^]*/, ''));
 }

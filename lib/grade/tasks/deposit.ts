@@ -1,5 +1,5 @@
 // The task of lesson 11, in which the learner protects a deposit with a random token.
-import { inMemory, type RaceShownRun } from '../../race/browser';
+import { inMemory, type RaceResource, type RaceShownRun, type RaceStep } from '../../race/browser';
 import { mention, quoteValue } from '../checks/message';
 import { judgeScenarios, type Scenario } from '../checks/search';
 import { requireFunction, task } from './task';
@@ -22,15 +22,26 @@ export type DepositAnswer = (
 ) => Promise<unknown>;
 type Returned = Record<string, unknown>;
 
-const OPENING_BALANCE = 100;
-const AMOUNTS: Record<string, number> = { A: 50, B: 10 };
+/** The balance at the start of a run, and each client's amount. */
+interface Sums {
+  opening: number;
+  amounts: Record<string, number>;
+}
+
+const USUAL: Sums = { opening: 100, amounts: { A: 50, B: 10 } };
+/** Here, neither an amount nor a balance identifies a client's write, and a balance can be falsy. */
+const EQUAL: Sums = { opening: 0, amounts: { A: 25, B: 25 } };
 const TOKENS: Record<string, string> = { A: 'x7k2', B: 'f4q9' };
 const SLOW_MS = 60_000;
 
 class Account {
   token = '';
-  balance = OPENING_BALANCE;
+  balance: number;
   acceptedWrites = 0;
+
+  constructor(readonly sums: Sums) {
+    this.balance = sums.opening;
+  }
 
   mark(token: string): void {
     this.token = token;
@@ -48,26 +59,38 @@ class Account {
   }
 }
 
-const shared = { record: inMemory(() => new Account()) };
+type Shared = { record: RaceResource<MarkedRecord, Account> };
 
-function findLostDeposit({ balance, acceptedWrites }: Account, returned: Returned) {
-  const lost = ['A', 'B'].find(
-    (client) => balance === OPENING_BALANCE + AMOUNTS.A + AMOUNTS.B - AMOUNTS[client],
-  );
-  if (!lost || acceptedWrites < 2 || returned.A !== true || returned.B !== true) return undefined;
-  return `The record accepted both clients' writes, but ${lost}'s deposit of ${AMOUNTS[lost]} was lost. The other client had read the balance before that deposit, and then overwrote it with ${balance}.`;
+const sharedWith = (sums: Sums): Shared => ({ record: inMemory(() => new Account(sums)) });
+
+function findLostDeposit(account: Account, returned: Returned): string | undefined {
+  const { balance, acceptedWrites, sums } = account;
+  const { A, B } = sums.amounts;
+  const missing = sums.opening + A + B - balance;
+  if (missing !== A && missing !== B) return undefined;
+  if (acceptedWrites < 2 || returned.A !== true || returned.B !== true) return undefined;
+  const lost =
+    A === B ? 'one of the deposits' : `${missing === A ? 'A' : 'B'}'s deposit of ${missing}`;
+  return `The record accepted both clients' writes, but ${lost} was lost. The other client had read the balance before that deposit, and then overwrote it with ${balance}.`;
 }
 
-function findWrongResult({ balance }: Account, returned: Returned): string | undefined {
+function findUnmarkedWrite(steps: RaceStep[]): string | undefined {
+  const sends = (method: string): boolean =>
+    steps.some(({ request }) => request?.startsWith(method));
+  if (!sends('write(') || sends('mark(')) return undefined;
+  return 'Your function wrote without having marked the record with its token.';
+}
+
+function findWrongResult({ balance, sums }: Account, returned: Returned): string | undefined {
   const clients = Object.keys(returned).sort();
   const unclear = clients.find((client) => typeof returned[client] !== 'boolean');
   if (unclear)
     return `Your function returned ${quoteValue(returned[unclear])} to ${unclear}, but it has to return \`true\` or \`false\`, to say whether the deposit was made.`;
   const successful = clients.filter((client) => returned[client]);
-  const expected = successful.reduce((sum, client) => sum + AMOUNTS[client], OPENING_BALANCE);
+  const expected = successful.reduce((sum, client) => sum + sums.amounts[client], sums.opening);
   if (balance !== expected) {
     const results = clients.map(
-      (client) => `\`${returned[client]}\` for ${client}'s deposit of ${AMOUNTS[client]}`,
+      (client) => `\`${returned[client]}\` for ${client}'s deposit of ${sums.amounts[client]}`,
     );
     return `Your function returned ${results.join(' and ')}, so the balance should be ${expected}, but it is ${mention(balance)}.`;
   }
@@ -104,11 +127,14 @@ function withSlowMark(record: MarkedRecord): MarkedRecord {
   };
 }
 
-function scenariosFor(deposit: DepositAnswer): Scenario<typeof shared>[] {
-  const client = ({ record }: { record: MarkedRecord }, name: string) =>
-    deposit(record, TOKENS[name], AMOUNTS[name]);
-  const competing: Scenario<typeof shared> = {
-    shared,
+function scenariosFor(deposit: DepositAnswer): Scenario<Shared>[] {
+  const clientWith =
+    ({ amounts }: Sums) =>
+    ({ record }: { record: MarkedRecord }, name: string) =>
+      deposit(record, TOKENS[name], amounts[name]);
+  const client = clientWith(USUAL);
+  const competing: Scenario<Shared> = {
+    shared: sharedWith(USUAL),
     clients: { A: client, B: client },
     invariants: {
       'no deposit is lost': ({ record }, returned) => findLostDeposit(record, returned),
@@ -116,10 +142,17 @@ function scenariosFor(deposit: DepositAnswer): Scenario<typeof shared>[] {
     atEnd: ({ record }, returned) => findWrongResult(record, returned),
     adviceIfEndless:
       "A write can't succeed while the record has another mark, so make one attempt and return `false` if the write is rejected.",
+    findCause: findUnmarkedWrite,
     prepareDrawing,
   };
+  const equal: Scenario<Shared> = {
+    ...competing,
+    setting: 'In this run, the balance starts at 0, and both clients deposit 25.',
+    shared: sharedWith(EQUAL),
+    clients: { A: clientWith(EQUAL), B: clientWith(EQUAL) },
+  };
   // A livelock needs too many preemptions for the search to reach it, so this run forces one.
-  const takingTurns: Scenario<typeof shared> = {
+  const takingTurns: Scenario<Shared> = {
     ...competing,
     clients: {
       A: ({ record }) => client({ record: withSlowMark(record) }, 'A'),
@@ -131,7 +164,7 @@ function scenariosFor(deposit: DepositAnswer): Scenario<typeof shared>[] {
     adviceIfEndless:
       "Each client's retry replaces the other's mark, so both keep working and neither succeeds, which is called a **livelock**. Make one attempt, and return `false` if the write is rejected.",
   };
-  return [{ ...competing, clients: { A: client } }, competing, takingTurns];
+  return [{ ...competing, clients: { A: client } }, competing, takingTurns, equal];
 }
 
 /** Checks the `deposit` function of lesson 11. */

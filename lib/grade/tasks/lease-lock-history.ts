@@ -14,6 +14,11 @@ interface Moment {
   order: number;
 }
 
+/** A `put` that the store accepted. */
+interface Write extends Moment {
+  client: string;
+}
+
 /** The attempt at a call that returned, as opposed to earlier attempts that lost a message. */
 interface Call {
   client: string;
@@ -42,7 +47,7 @@ export class LockHistory {
   private thrownAt?: TraceRow;
   private unfinishedCalls = 0;
   private readonly calls: Call[] = [];
-  private readonly writes: (Moment & { client: string })[] = [];
+  private readonly writes: Write[] = [];
   private events = 0;
 
   constructor(private readonly clock: { nowMs(): number }) {
@@ -88,10 +93,7 @@ export class LockHistory {
       const { client, result, row } = call;
       if (result === null) {
         if (this.mayRefuse(call)) continue;
-        return {
-          row,
-          message: `${client}'s \`acquire\` returned \`null\` at ${seconds(call.end)}, although no other client held the lock.`,
-        };
+        return { row, message: this.explainRefusal(call) };
       }
       if (typeof result !== 'number' || !Number.isFinite(result)) {
         return {
@@ -124,9 +126,18 @@ export class LockHistory {
     const hasReleased = release && release.start.order < later.write.order;
     // As in question 2.8, a client can rely on its lease for 10 s from when it asked.
     if (!hasReleased && later.write.ms < start.ms + LEASE_MS) {
+      const intruder = this.writes.find(
+        (write) =>
+          write.order > earlier.write.order &&
+          write.order < later.write.order &&
+          this.isByRelease(write),
+      );
+      const cause = intruder
+        ? `${intruder.client}'s \`release\` changed the record while ${client} held the lock. `
+        : '';
       return {
         row,
-        message: `${client} called \`acquire\` at ${seconds(start)} and got token ${earlier.result}, so it relies on a lease of 10 s. However, ${later.client} acquired the lock at ${seconds(later.write)}, so both clients hold it.`,
+        message: `${cause}${client} called \`acquire\` at ${seconds(start)} and got token ${earlier.result}, so it relies on a lease of 10 s. However, ${later.client} acquired the lock at ${seconds(later.write)}, so both clients hold it.`,
       };
     }
     if (later.result > earlier.result) return undefined;
@@ -149,6 +160,27 @@ export class LockHistory {
       const hasReleased = release && release.end.order < start.order;
       return !hasReleased && start.ms <= write.ms + LEASE_MS;
     });
+  }
+
+  /** Describes a refusal of a free lock, with the reason why the lock should have been free. */
+  private explainRefusal({ client, end }: Call): string {
+    const refusal = `${client}'s \`acquire\` returned \`null\` at ${seconds(end)}`;
+    const last = this.writes.findLast(({ order }) => order < end.order);
+    if (!last) return `${refusal}, although no other client held the lock.`;
+    if (last.client === client)
+      return `${refusal}, although no other client held the lock. The last write was ${client}'s own.`;
+    if (this.isByRelease(last))
+      return `${last.client} had released the lock, but ${refusal}. The record that \`release\` writes has to be one that \`acquire\` takes for a free lock.`;
+    if ((this.releaseBy(last.client)?.end.order ?? Infinity) < end.order)
+      return `${last.client}'s \`release\` returned without changing the record, so the lock wasn't freed, and ${refusal}.`;
+    return `${refusal}, although ${last.client}'s lease of 10 s had expired.`;
+  }
+
+  /** A client's last call is `release`, so every write since its `acquire` belongs to that call. */
+  private isByRelease({ client, order }: Write): boolean {
+    return this.calls.some(
+      (call) => call.client === client && call.method === 'acquire' && call.end.order < order,
+    );
   }
 
   private releaseBy(client: string): Call | undefined {

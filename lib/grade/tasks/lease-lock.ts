@@ -1,16 +1,11 @@
 // The challenge of exercise 3, in which the learner writes a lease lock over a conditional write.
 import mapValues from 'lodash/mapValues';
-import {
-  ConnectionLost,
-  inMemory,
-  type RaceClock,
-  type RaceFaults,
-  type Remote,
-} from '../../race/browser';
+import { ConnectionLost, type RaceClock, type RaceFaults, type Remote } from '../../race/browser';
 import type { IgnoredCalls } from '../checks/ignored-calls';
 import { quoteValue } from '../checks/message';
 import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/question';
 import { judgeScenarios } from '../checks/search';
+import { direct } from './direct';
 import { brief, type LockRecord } from './lease-lock-drawing';
 import { LockHistory } from './lease-lock-history';
 import { task } from './task';
@@ -23,57 +18,88 @@ interface Plan {
   retriesAfterMs?: number;
 }
 
-interface Stage {
-  name: string;
+/** One search. */
+interface Case {
   setting: string;
   plans: Record<string, Plan>;
   faults?: RaceFaults;
 }
 
 const MAX_ORDERINGS = 5_000;
+/** Other clients ask for the lock this long after a grant, which tests both ends of its 10 s. */
+const JUST_BEFORE_EXPIRY_MS = 9_900;
+const JUST_AFTER_EXPIRY_MS = 10_100;
 
-const STAGES: Stage[] = [
-  {
-    name: 'competing clients',
-    setting:
-      "A and B ask for the lock together, and C asks 9 s later. A client's own clock may be 2 s fast.",
-    plans: { A: {}, B: {}, C: { acquiresAtMs: 9_000 } },
-    faults: { skew: [2_000] },
-  },
-  {
-    name: 'a prompt release',
-    setting: 'A and B release the lock as soon as they have it, and C asks 1 s later.',
-    plans: { A: { worksForMs: 0 }, B: { worksForMs: 0 }, C: { acquiresAtMs: 1_000 } },
-  },
-  {
-    name: 'a crashed holder',
-    setting: 'A crashes without releasing the lock, and B and C ask for it 11 s later.',
-    plans: { A: {}, B: { acquiresAtMs: 11_000 }, C: { acquiresAtMs: 11_000 } },
-  },
-  {
-    name: 'a late release',
-    setting: 'A releases the lock at 15 s, after its lease has expired.',
-    plans: { A: { worksForMs: 15_000 }, B: { acquiresAtMs: 15_000 }, C: { acquiresAtMs: 16_000 } },
-  },
-  {
-    name: 'a pause',
-    setting: 'The clients can pause for 15 s between any two requests.',
-    plans: { A: { worksForMs: 0 }, B: {}, C: { acquiresAtMs: 16_000 } },
-    faults: { pauses: [15_000] },
-  },
-  {
-    name: 'a lost reply',
-    setting: 'A client that loses a message calls the same function again at once.',
-    plans: { A: { worksForMs: 0 }, B: {}, C: { acquiresAtMs: 1_000 } },
+function lateRetry(afterMs: number): Case {
+  return {
+    setting: `If A loses a message, it calls \`acquire\` again ${afterMs / 1_000} s later.`,
+    plans: {
+      A: { retriesAfterMs: afterMs },
+      B: { acquiresAtMs: afterMs + JUST_BEFORE_EXPIRY_MS },
+      C: { acquiresAtMs: afterMs + JUST_AFTER_EXPIRY_MS },
+    },
     faults: { lost: 1 },
-  },
-  {
-    name: 'a late retry',
-    setting: 'If A loses a message, it calls `acquire` again 15 s later.',
-    plans: { A: { retriesAfterMs: 15_000 }, B: { acquiresAtMs: 16_000 } },
-    faults: { lost: 1 },
-  },
-];
+  };
+}
+
+const STAGES: Record<string, Case[]> = {
+  'competing clients': [
+    {
+      setting: 'A and B ask for the lock together, and C asks 9.9 s later.',
+      plans: { A: {}, B: {}, C: { acquiresAtMs: JUST_BEFORE_EXPIRY_MS } },
+    },
+    {
+      setting: "B asks for the lock 9.9 s after A, and one client's own clock is 2 s fast.",
+      plans: { A: {}, B: { acquiresAtMs: JUST_BEFORE_EXPIRY_MS } },
+      faults: { skew: [2_000] },
+    },
+  ],
+  'a prompt release': [
+    {
+      setting: 'A and B release the lock as soon as they have it, and C asks 1 s later.',
+      plans: { A: { worksForMs: 0 }, B: { worksForMs: 0 }, C: { acquiresAtMs: 1_000 } },
+    },
+    {
+      setting: 'A releases the lock after 9.5 s, and B asks for it 0.1 s later.',
+      plans: { A: { worksForMs: 9_500 }, B: { acquiresAtMs: 9_600 } },
+    },
+  ],
+  'a crashed holder': [
+    {
+      setting: 'A crashes without releasing the lock, and B and C ask for it 10.1 s later.',
+      plans: {
+        A: {},
+        B: { acquiresAtMs: JUST_AFTER_EXPIRY_MS },
+        C: { acquiresAtMs: JUST_AFTER_EXPIRY_MS },
+      },
+    },
+  ],
+  'a late release': [
+    {
+      setting: 'A releases the lock at 15 s, after its lease has expired.',
+      plans: {
+        A: { worksForMs: 15_000 },
+        B: { acquiresAtMs: 15_000 },
+        C: { acquiresAtMs: 16_000 },
+      },
+    },
+  ],
+  'a pause': [
+    {
+      setting: 'The clients can pause for 15 s between any two requests.',
+      plans: { A: { worksForMs: 0 }, B: {}, C: { acquiresAtMs: 16_000 } },
+      faults: { pauses: [15_000] },
+    },
+  ],
+  'a lost reply': [
+    {
+      setting: 'A client that loses a message calls the same function again at once.',
+      plans: { A: { worksForMs: 0 }, B: {}, C: { acquiresAtMs: 1_000 } },
+      faults: { lost: 1 },
+    },
+  ],
+  'a late retry': [15_000, 5_000, 200].map(lateRetry),
+};
 
 /** Checks your lock for the challenge of exercise 3, and draws the first run that fails. */
 export const checkLeaseLock = task<unknown>(
@@ -87,16 +113,19 @@ export const checkLeaseLock = task<unknown>(
 
 async function judgeLeaseLock(answer: unknown): Promise<Verdict> {
   const lock = readLock(answer);
-  for (const [index, stage] of STAGES.entries()) {
-    const { result, message, shows } = await runStage(lock, stage);
-    if (result === 'passed') continue;
-    return failed(
-      `${message} Your lock failed stage ${index + 1} of ${STAGES.length}, **${stage.name}**. ${stage.setting}`,
-      shows,
-    );
+  const names = Object.keys(STAGES);
+  for (const [index, name] of names.entries()) {
+    for (const each of STAGES[name]) {
+      const { result, message, shows } = await runCase(lock, each);
+      if (result === 'passed') continue;
+      return failed(
+        `${message} Your lock failed stage ${index + 1} of ${names.length}, **${name}**. ${each.setting}`,
+        shows,
+      );
+    }
   }
-  const names = new Intl.ListFormat('en-GB').format(STAGES.map(({ name }) => name));
-  return passed(`Your lock passed all ${STAGES.length} stages (${names}).`);
+  const list = new Intl.ListFormat('en-GB').format(names);
+  return passed(`Your lock passed all ${names.length} stages (${list}).`);
 }
 
 type Lock = Record<'acquire' | 'release', (store: object, owner: string) => unknown>;
@@ -141,10 +170,10 @@ function createStore(clock: RaceClock, history: LockHistory) {
 
 type Store = Remote<ReturnType<typeof createStore>>;
 
-async function runStage(lock: Lock, { plans, faults }: Stage): Promise<Verdict> {
+async function runCase(lock: Lock, { plans, faults }: Case): Promise<Verdict> {
   // `race` replays a counterexample last, so this variable ends up describing that run.
   let history!: LockHistory;
-  const remote = inMemory((raceClock) => {
+  const remote = direct((raceClock) => {
     // The store's clock follows the times in the drawing, except that it starts at 1 ms. At 0, an
     // answer that compares with `<=` would take the initial record for a valid lease.
     const startMs = raceClock.nowMs() - 1;

@@ -1,10 +1,10 @@
 // The task of lesson 19, in which the learner renews a lease on a real Redis server.
 import type { Redis } from 'ioredis';
-import { inMemory, onRedis } from '../../race';
+import { inMemory, onRedis, type RaceFaults } from '../../race';
 import { words } from '../../show/words';
 import { quoteValue } from '../checks/message';
-import { startRedisForCheck } from './redis-server';
-import { judgeScenarios, type Scenario } from '../checks/search';
+import type { Scenario } from '../checks/search';
+import { isDamaged, judgeOnRedis, rival } from './redis-scenarios';
 import { requireFunction, task } from './task';
 
 /** The type of the function that the learner writes. */
@@ -15,21 +15,22 @@ export type RenewAnswer = (
   ttlMs: number,
 ) => Promise<unknown>;
 type Shared = ReturnType<typeof sharedOn>;
-type Renewed = { result: unknown } | null | undefined;
+type Renewed = { result: unknown; atMs: number } | null | undefined;
 
 const KEY = 'lock:job';
 const FIRST_TTL_MS = 10_000;
 const RENEWED_TTL_MS = 30_000;
 /** A pause outlasts A's first lease, but not a renewed one. */
 const PAUSE_MS = 15_000;
-/** B's lease is so long that any change to its expiry can be seen. */
-const TTL_OF_B_MS = 100_000;
+/** B's lease is longer than a renewed one in some runs, and shorter in others. */
+const TTLS_OF_B_MS = { long: 100_000, short: 20_000 };
 
 function sharedOn(url: string) {
   return {
-    Redis: onRedis(url),
+    // With this option, ioredis reports a lost message instead of sending the command again.
+    Redis: onRedis(url, undefined, { maxRetriesPerRequest: 0 }),
     // Only the rules use this. It records what has happened to A's key during a run.
-    history: inMemory(() => ({ hasAcquired: false, hasLost: false })),
+    history: inMemory(() => ({ hasAcquired: false, hasLost: false, wasRenewed: false })),
   };
 }
 
@@ -43,64 +44,85 @@ function findWrongResult(result: unknown, isRenewed: boolean): string | undefine
     : `${returned}, although A's lease had expired during the pause, so A would continue without the lock.`;
 }
 
+/** After an error, the function can't know what happened, so only a false success is wrong. */
+function findFalseSuccess(result: unknown, isRenewed: boolean): string | undefined {
+  if (!result || isRenewed) return undefined;
+  return `Your function returned ${quoteValue(result)}, although it didn't renew A's lease, so A would rely on time that it doesn't have. After an error, throw it, try again or return \`false\`.`;
+}
+
 function scenariosFor(renew: RenewAnswer, url: string): Scenario<Shared>[] {
   /** Returns a client that acquires the lock and renews it. Its result is null if the lock was held. */
   const holder =
-    (key: string, owner: string, ttlMs: number) =>
-    async ({ Redis }: { Redis: Redis }) =>
-      (await Redis.set(key, owner, 'PX', FIRST_TTL_MS, 'NX')) && {
-        result: await renew(Redis, key, owner, ttlMs),
-      };
+    (key: string, owner: string, ttlMs: number, afterMs = 0) =>
+    async ({ Redis }: { Redis: Redis }): Promise<Renewed> => {
+      if (!(await Redis.set(key, owner, 'PX', FIRST_TTL_MS, 'NX'))) return null;
+      if (afterMs > 0) await new Promise((resolve) => setTimeout(resolve, afterMs));
+      return { result: await renew(Redis, key, owner, ttlMs), atMs: Date.now() };
+    };
   const common = {
     shared: sharedOn(url),
     maxSteps: 30,
     maxOrderings: 500,
     adviceIfEndless: "Return `false` if the lock isn't yours, instead of trying again.",
   };
-  const prompt = (key: string, owner: string, ttlMs: number): Scenario<Shared> => ({
+  const prompt = (key: string, owner: string, ttlMs: number, afterMs = 0): Scenario<Shared> => ({
     ...common,
-    clients: { A: holder(key, owner, ttlMs) },
+    clients: { A: holder(key, owner, ttlMs, afterMs) },
     async atEnd({ Redis }, { A }) {
       if ((await Redis.get(key)) !== owner)
         return "A called your function while it held the lock, but the key no longer contains A's ID.";
-      const leftMs = await Redis.pttl(key);
-      if (leftMs === ttlMs) return findWrongResult((A as Renewed)?.result, true);
-      if (leftMs === FIRST_TTL_MS)
+      const { result, atMs } = A as NonNullable<Renewed>;
+      // A timer that the function has left behind makes the run last beyond its return.
+      const pttl = await Redis.pttl(key);
+      const leftMs = pttl < 0 ? pttl : pttl + Date.now() - atMs;
+      if (leftMs === ttlMs) return findWrongResult(result, true);
+      if (leftMs === FIRST_TTL_MS - afterMs)
         return "A called your function while it held the lock, but its lease wasn't renewed.";
       const left = leftMs < 0 ? 'never expires' : `expires in ${words(leftMs)} ms`;
       return `A asked for a TTL of ${words(ttlMs)} ms while it held the lock, but its key ${left}.`;
     },
   });
-  const paused: Scenario<Shared> = {
+  const renewing = holder(KEY, 'a1', RENEWED_TTL_MS);
+  const paused = (idOfB: string, ttlOfBMs: number): Scenario<Shared> => ({
     ...common,
-    clients: {
-      A: holder(KEY, 'a1', RENEWED_TTL_MS),
-      B: ({ Redis }) => Redis.set(KEY, 'b1', 'PX', TTL_OF_B_MS, 'NX'),
-    },
+    clients: { A: renewing, B: rival(KEY, idOfB, ttlOfBMs) },
     faults: { pauses: [PAUSE_MS] },
     invariants: {
       async "B's key is left alone"({ Redis }, { B }) {
-        if (!B) return undefined;
-        const isIntact =
-          (await Redis.get(KEY)) === 'b1' && (await Redis.pttl(KEY)) >= TTL_OF_B_MS - PAUSE_MS;
-        if (isIntact) return undefined;
+        if (!(await isDamaged(Redis, B))) return undefined;
         return "A no longer held the lock, but your function changed the value or the expiry of B's key.";
       },
       async 'a lost lease stays lost'({ Redis, history }) {
         const isHeld = (await Redis.get(KEY)) === 'a1';
         history.hasAcquired ||= isHeld;
         history.hasLost ||= history.hasAcquired && !isHeld;
+        history.wasRenewed ||= isHeld && (await Redis.pttl(KEY)) > FIRST_TTL_MS;
         if (!isHeld || !history.hasLost) return undefined;
         return "A's key had gone, and your function created it again. Another client may have held the lock in between, so A has to acquire the lock again, with a new token.";
       },
     },
-    async atEnd({ Redis }, { A }) {
-      if (!A) return undefined;
-      const isRenewed = (await Redis.get(KEY)) === 'a1' && (await Redis.pttl(KEY)) > FIRST_TTL_MS;
-      return findWrongResult((A as Renewed)?.result, isRenewed);
-    },
-  };
-  return [prompt(KEY, 'a1', RENEWED_TTL_MS), prompt('lock:report', 'a2', 12_345), paused];
+    atEnd: ({ history }, { A }) =>
+      A ? findWrongResult((A as Renewed)?.result, history.wasRenewed) : undefined,
+  });
+  const failing = (faults: RaceFaults, others = {}): Scenario<Shared> => ({
+    ...paused('b1', TTLS_OF_B_MS.long),
+    setting: 'In this run, a request fails with an error.',
+    clients: { A: (shared) => renewing(shared).catch(() => null), ...others },
+    faults,
+    atEnd: ({ history }, { A }) => findFalseSuccess((A as Renewed)?.result, history.wasRenewed),
+    // `race` can't lose every kind of message, which is no fault of the answer.
+    allowsGaps: true,
+  });
+  return [
+    prompt(KEY, 'a1', RENEWED_TTL_MS),
+    prompt('lock:report', '3f9c-41d7', 12_345),
+    prompt(KEY, 'a1', FIRST_TTL_MS, 100),
+    paused('b1', TTLS_OF_B_MS.long),
+    paused('b1', TTLS_OF_B_MS.short),
+    { ...paused('a12', TTLS_OF_B_MS.long), setting: "In this run, B's ID begins with A's ID." },
+    failing({ lost: 3 }),
+    failing({ lost: 1, pauses: [PAUSE_MS] }, { B: rival(KEY, 'b1', TTLS_OF_B_MS.long) }),
+  ];
 }
 
 /** Checks the `renew` function of lesson 19 on a new Redis server. */
@@ -110,13 +132,12 @@ export const checkRenew = task<RenewAnswer>(
     'A can also pause between two commands, so the comparison and `PEXPIRE` have to be one atomic step. Redis executes a Lua script atomically.',
     'With `redis.eval(script, 1, key, owner, ttlMs)`, the script receives `KEYS[1]`, `ARGV[1]` and `ARGV[2]`. Let it return 0 unless the key contains the owner, and turn its reply into a boolean.',
   ],
-  async (renew) => {
+  (renew) => {
     requireFunction(renew);
-    const server = await startRedisForCheck();
-    return judgeScenarios(
-      scenariosFor(renew, server.url),
+    return judgeOnRedis(
+      (url) => scenariosFor(renew, url),
       (tried) =>
-        `In ${tried}, your function renewed only a lease that A still held, and returned whether it did. The check paused A before each of its commands, but it didn't lose messages or crash the server.`,
-    ).finally(server.end);
+        `In ${tried}, your function renewed only a lease that A still held, and returned whether it did. The check paused A before each of its commands and made commands fail, but it didn't crash the server.`,
+    );
   },
 );

@@ -1,5 +1,7 @@
 // The task of lesson 04, in which the learner adds fencing tokens to a lock that has none.
+import once from 'lodash/once';
 import { inMemory, type RaceClock, type RaceStep } from '../../race/browser';
+import { words } from '../../show/words';
 import { quoteValue } from '../checks/message';
 import { judgeScenarios, type Scenario } from '../checks/search';
 import { requireFunction, task } from './task';
@@ -116,6 +118,38 @@ function scenarioFor(
   };
 }
 
+async function sleep(ms: number): Promise<void> {
+  if (ms > 0) await new Promise((resolve) => setTimeout(resolve, ms));
+}
+
+/**
+ * Returns a single run in which A pauses before it sees its grant, and again before it increments
+ * the counter. The lease has only just expired by then, and B has acquired the lock.
+ */
+function narrowMiss(answer: AcquireWithTokenAnswer, firstMs: number): Scenario<typeof shared> {
+  const secondMs = LEASE_MS + 1 - firstMs;
+  const pauses = [
+    firstMs > 0 && `${words(firstMs)} ms before it sees the reply to \`acquire\``,
+    secondMs > 0 && `${words(secondMs)} ms before it increments the counter`,
+  ];
+  return {
+    ...scenarioFor(answer, ['A', 'B'], [PAUSE_MS]),
+    setting: `In this run, A pauses for ${pauses.filter(Boolean).join(', and for ')}.`,
+    clients: {
+      A({ lock: { acquire, holder }, counter }) {
+        const [first, second] = [firstMs, secondMs].map((ms) => once(() => sleep(ms)));
+        const lock = { acquire: (me: string) => acquire(me).finally(first), holder };
+        return answer(lock, { increment: () => second().then(() => counter.increment()) }, 'A');
+      },
+      B: ({ lock, counter }) => sleep(LEASE_MS).then(() => answer(lock, counter, 'B')),
+    },
+    replay: '',
+    prepareDrawing: ({ steps }) => ({
+      steps: steps.filter(({ kind }) => kind !== 'timer').map(withLease),
+    }),
+  };
+}
+
 /** Checks the `acquireWithToken` function of lesson 04. */
 export const checkToken = task<AcquireWithTokenAnswer>(
   [
@@ -132,6 +166,7 @@ export const checkToken = task<AcquireWithTokenAnswer>(
         scenarioFor(answer, ['A', 'B'], [PAUSE_MS]),
         // After a second pause, the lock can be free again although another client has held it.
         scenarioFor(answer, ['A', 'B'], [PAUSE_MS, PAUSE_MS]),
+        ...[0, LEASE_MS + 1, LEASE_MS / 2].map((firstMs) => narrowMiss(answer, firstMs)),
       ],
       (tried) =>
         `A later grant always had a higher token, in ${tried} of up to two clients and two pauses.`,

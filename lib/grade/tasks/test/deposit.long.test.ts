@@ -46,7 +46,7 @@ testAnswers(
     'only returning true': [async () => true, /should be 150, but it is 100/],
     'never marking': [
       async (record, token, amount) => record.write(token, (await record.read()) + amount),
-      /^A was the only client/,
+      /^Your function wrote without having marked the record with its token.*A was the only client/,
     ],
     'marking after reading': [
       async (record, token, amount) => {
@@ -75,6 +75,26 @@ testAnswers(
     'using the same token for both clients': [
       (record, _, amount) => attempt(record, 'mine', amount),
       LOST,
+    ],
+    'using the amount as the token': [
+      (record, _, amount) => attempt(record, String(amount), amount),
+      /^In this run, .* both clients deposit 25\..*one of the deposits was lost/,
+    ],
+    'taking the expected balance as proof of its own write': [
+      async (record, token, amount) => {
+        await record.mark(token);
+        const balance = (await record.read()) + amount;
+        return (await record.write(token, balance)) || (await record.read()) === balance;
+      },
+      /`true` for A's deposit of 25 and `true` for B's deposit of 25, so the balance should be 50/,
+    ],
+    'taking a balance of 0 for a failed read': [
+      async (record, token, amount) => {
+        await record.mark(token);
+        const balance = await record.read();
+        return balance ? record.write(token, balance + amount) : false;
+      },
+      /^In this run, the balance starts at 0.*Neither deposit was made/,
     ],
     'returning true regardless': [
       (...args) => attempt(...args).then(() => true),

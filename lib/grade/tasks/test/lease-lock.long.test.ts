@@ -27,9 +27,6 @@ const RIGHT: Record<string, [from: string, to: string][]> = {
       ': new Promise((done) => setTimeout(done, Math.random() * 50)).then(() => this.acquire(store, owner));',
     ],
   ],
-  'returns the old token of a lease that is still valid': [
-    ['const token =', 'if (nowMs < record.expiresAtMs) return record.token; const token ='],
-  ],
   'keeps its token when it renews its own lease': [
     ['record.token + 1', 'record.token + (record.owner === owner ? 0 : 1)'],
   ],

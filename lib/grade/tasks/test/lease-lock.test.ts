@@ -19,7 +19,8 @@ test('the model lock passes every stage, and the stub is not attempted', async (
 const WRONG: [mistake: string, stage: number, reason: RegExp, ...changes: [string, string][]][] = [
   ['grants nothing', 1, /`null` at 0 s, although no other/, [IS_HELD, 'true']],
   ['steals a valid lease', 1, /both clients hold it/, [IS_HELD, 'false']],
-  ['takes too short a lease', 1, /C acquired the lock at 9 s/, ['10_000', '5_000']],
+  ['takes too short a lease', 1, /C acquired the lock at 9\.9 s/, ['10_000', '5_000']],
+  ['takes a lease of 9.5 s', 1, /C acquired the lock at 9\.9 s/, ['10_000', '9_500']],
   ['returns true', 1, /`true`, but it has to return a number/, ['? token', '? true']],
   ['returns undefined', 1, /`undefined`, but/, [': null;', ': undefined;']],
   ['ignores the result of put', 1, /hadn't accepted any/, ['token : null', 'token : token']],
@@ -33,15 +34,46 @@ const WRONG: [mistake: string, stage: number, reason: RegExp, ...changes: [strin
     ['nowMs < record', 'Date.now() < record'],
     ['nowMs + 10', 'Date.now() + 10'],
   ],
-  ['never releases', 2, /`null` at \d s, although/, [CLEAR, '']],
+  [
+    'never releases',
+    2,
+    /^A's `release` returned without changing the record.*`null` at \d s/,
+    [CLEAR, ''],
+  ],
+  [
+    'clears only the owner',
+    2,
+    /^A had released the lock, but.*The record that `release` writes/,
+    ["owner: '', expiresAtMs: 0, token }", "...record, owner: '', token }"],
+  ],
+  [
+    'releases only if a second of the lease is left',
+    2,
+    /^A's `release` returned without changing the record.*`null` at 9\.6 s/,
+    [
+      IS_NOT_MINE,
+      'if (record.owner !== owner || record.expiresAtMs - record.nowMs < 1_000) return;',
+    ],
+  ],
   ['resets the token', 2, /needs a higher token/, [': 0, token }', ': 0, token: 0 }']],
   ['uses the time as the token', 2, /needs a higher token/, ['record.token + 1', 'nowMs']],
-  ['never expires', 3, /`null` at 11 s/, ['nowMs < record.expiresAtMs', "record.owner !== ''"]],
-  ["releases another client's lock", 4, /C acquired the lock at 16 s/, [IS_NOT_MINE, '']],
+  [
+    'never expires',
+    3,
+    /`null` at 10\.1 s, although A's lease of 10 s had expired/,
+    ['nowMs < record.expiresAtMs', "record.owner !== ''"],
+  ],
+  ['takes a lease of 10.5 s', 3, /A's lease of 10 s had expired/, ['10_000', '10_500']],
+  [
+    "releases another client's lock",
+    4,
+    /^A's `release` changed the record while B held the lock.*C acquired the lock at 16 s/,
+    [IS_NOT_MINE, ''],
+  ],
   [
     'reads a fresh version to release',
     4,
-    /both clients hold it/,
+    /^A's `release` changed the record while B held the lock/,
     ['token }, version)', 'token: token + 9 }, (await store.get()).version)'],
   ],
   [
@@ -53,12 +85,50 @@ const WRONG: [mistake: string, stage: number, reason: RegExp, ...changes: [strin
       'const ok = await store.put(lease, version); return ok || (await store.get()).nowMs > nowMs + 9_999 ? token : null;',
     ],
   ],
-  ["doesn't recognise its own lock", 6, /`null` at \d s/, ['record.owner !== owner && ', '']],
+  [
+    "doesn't recognise its own lock",
+    6,
+    /`null` at 0 s.*The last write was A's own/,
+    ['record.owner !== owner && ', ''],
+  ],
   [
     'returns the token of an expired lease',
     7,
-    /A called `acquire` at 15 s and got token 1.*B acquired the lock at 16 s/,
+    /A called `acquire` at 15 s and got token 1.*B acquired the lock at 24\.9 s/,
     ['const token =', 'if (record.owner === owner) return record.token; const token ='],
+  ],
+  [
+    'returns the old token of a lease that is still valid',
+    7,
+    /A called `acquire` at 5 s and got token 1.*B acquired the lock at 14\.9 s/,
+    ['const token =', 'if (nowMs < record.expiresAtMs) return record.token; const token ='],
+  ],
+  [
+    'returns the old token of a lease that has 9 s left',
+    7,
+    /A called `acquire` at 0\.2 s and got token 1.*B acquired the lock at 10\.1 s/,
+    ['const token =', 'if (nowMs + 9_000 < record.expiresAtMs) return record.token; const token ='],
+  ],
+  [
+    'adds the new lease to the end of its old one',
+    7,
+    /`null` at 15\.1 s, although A's lease of 10 s had expired/,
+    ['nowMs + 10_000', 'Math.max(nowMs, record.expiresAtMs) + 10_000'],
+  ],
+  [
+    'gives up if its own lease has expired',
+    7,
+    /`null` at 15 s.*The last write was A's own/,
+    [
+      'const token =',
+      'if (record.owner === owner && nowMs >= record.expiresAtMs) return null; const token =',
+    ],
+  ],
+  [
+    'ignores a lost message when it releases',
+    6,
+    /^A's `release` returned without changing the record/,
+    [CLEAR, `try { ${CLEAR} } catch {}`],
   ],
 ];
 
@@ -73,6 +143,14 @@ for (const [mistake, stage, reason, ...changes] of WRONG) {
     if (mistake !== 'loops on requests') assert.match(text, /\n +The run fails here\.\s*$/);
   });
 }
+
+test("only a lock that uses the client's clock is told about a fast clock", async () => {
+  for (const mistake of ["uses the client's clock", 'takes too short a lease']) {
+    const [, , , ...changes] = WRONG.find(([name]) => name === mistake)!;
+    const { verdict } = await runChallenge(model, ...changes);
+    assert.equal(/clock is 2 s fast/.test(verdict.message), mistake.includes('clock'));
+  }
+});
 
 test('the drawing shows the tokens, and ends at the step that fails', async () => {
   const { text } = await runChallenge(model, [': 0, token }', ': 0, token: 0 }']);

@@ -1,6 +1,8 @@
+import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
+import { test } from 'node:test';
 import type { Redis } from 'ioredis';
-import { checkRelease } from '../release';
+import { checkRelease, type ReleaseAnswer } from '../release';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
 
 const SCRIPT = `
@@ -14,6 +16,18 @@ const NOT_RELEASED = /its key is still there/;
 
 const withScript = (script: string) => async (redis: Redis, key: string, value: string) =>
   (await redis.eval(script, 1, key, value)) === 1;
+
+/** Returns an answer that loads its script only once, and keeps the SHA for later calls. */
+function cachingSha(hasFallback: boolean): ReleaseAnswer {
+  let sha: string | undefined;
+  return async (redis, key, value) => {
+    sha ??= String(await redis.script('LOAD', SCRIPT));
+    const reply = redis.evalsha(sha, 1, key, value);
+    return (
+      (await (hasFallback ? reply.catch(() => redis.eval(SCRIPT, 1, key, value)) : reply)) === 1
+    );
+  };
+}
 
 testUnfinishedAnswers(checkRelease);
 testAnswers(
@@ -33,6 +47,7 @@ testAnswers(
         .evalsha(createHash('sha1').update(SCRIPT).digest('hex'), 1, key, value)
         .catch(() => redis.eval(SCRIPT, 1, key, value))
         .then(Boolean),
+    'a cached SHA that falls back to EVAL': cachingSha(true),
     async 'WATCH and MULTI'(redis, key, value) {
       await redis.watch(key);
       if ((await redis.get(key)) === value) return (await redis.multi().del(key).exec()) !== null;
@@ -90,6 +105,48 @@ testAnswers(
       withScript(SCRIPT.replace(' == ARGV[1]', '')),
       TWO_HOLDERS,
     ],
+    'a cached SHA without a fallback': [cachingSha(false), /^Redis forgets its scripts.*NOSCRIPT/],
+    'a script that compares only the beginning of the value': [
+      withScript(
+        SCRIPT.replace(
+          "redis.call('get', KEYS[1])",
+          "string.sub(redis.call('get', KEYS[1]) or '', 1, #ARGV[1])",
+        ),
+      ),
+      /values differ only at the end.*B and C both believe/,
+    ],
+    'a script that uses the value as a pattern': [
+      withScript(
+        SCRIPT.replace(
+          "redis.call('get', KEYS[1]) == ARGV[1]",
+          "string.match(redis.call('get', KEYS[1]) or '', ARGV[1]) == ARGV[1]",
+        ),
+      ),
+      NOT_RELEASED,
+    ],
+    'extending its own lease by a minute before DEL': [
+      async (redis, key, value) =>
+        (await withScript(SCRIPT.replace("'del', KEYS[1]", "'pexpire', KEYS[1], 60000"))(
+          redis,
+          key,
+          value,
+        )) && (await redis.del(key)) === 1,
+      /the pause lasts for a day.*B and C both believe/,
+    ],
+    'a script that restores the key with a new expiry': [
+      withScript(`
+        local found = redis.call('getdel', KEYS[1])
+        if found == ARGV[1] then return 1 end
+        if found then redis.call('set', KEYS[1], found, 'PX', 30000) end
+        return 0`),
+      /changed the value or the expiry of B's key/,
+    ],
+    'removing the expiry of its own key before DEL': [
+      async (redis, key, value) =>
+        (await withScript(SCRIPT.replace("'del'", "'persist'"))(redis, key, value)) &&
+        (await redis.del(key)) === 1,
+      /^Your function removed the expiry of A's key/,
+    ],
     'ignoring an aborted EXEC': [
       async (redis, key, value) => {
         await redis.watch(key);
@@ -115,7 +172,10 @@ testAnswers(
       async (redis, key, value) => void (await redis.eval(SCRIPT, 1, key, value)),
       /returned `undefined`/,
     ],
-    'ignoring the parameters': [(redis) => withScript(SCRIPT)(redis, 'lock', 'a1'), NOT_RELEASED],
+    'ignoring the parameters': [
+      (redis) => withScript(SCRIPT)(redis, 'lock', 'a1'),
+      /with the key `lock:report` and the value `.*`.*still there/,
+    ],
     'a syntax error in the script': [
       withScript(SCRIPT.replace('end', '')),
       /threw.*'end' expected/,
@@ -133,3 +193,8 @@ testAnswers(
     ],
   },
 );
+
+test('the drawing shows that only A pauses', async () => {
+  const { text } = await checkRelease((redis, key) => redis.del(key));
+  assert.match(text, /0 s +A pauses for 15,000 ms/);
+});

@@ -3,17 +3,36 @@ import { test } from 'node:test';
 import type { Redis } from 'ioredis';
 import { startRedis } from '../../../real';
 import { raceForLock } from '../race-for-lock';
-import { checkRenew } from '../renew';
+import { checkRenew, type RenewAnswer } from '../renew';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
 
 const SCRIPT = `
   if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
   return redis.call('PEXPIRE', KEYS[1], ARGV[2])`;
+const HIDES_ERROR = /fails with an error.*returned `true`, although it didn't renew/;
 const CHANGES_B = /changed the value or the expiry of B's key/;
+
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 const withScript =
   (script: string) => async (redis: Redis, key: string, owner: string, ttlMs: number) =>
     (await redis.eval(script, 1, key, owner, ttlMs)) === 1;
+
+/** Returns an answer that loads its script only once, and keeps the SHA for later calls. */
+function cachingSha(hasFallback: boolean): RenewAnswer {
+  let sha: string | undefined;
+  return async (redis, ...args) => {
+    sha ??= String(await redis.script('LOAD', SCRIPT));
+    const reply = redis.evalsha(sha, 1, ...args);
+    return (await (hasFallback ? reply.catch(() => redis.eval(SCRIPT, 1, ...args)) : reply)) === 1;
+  };
+}
+
+/** Returns an answer that sends the right script, and calls `recover` if that fails. */
+const afterError =
+  (recover: RenewAnswer): RenewAnswer =>
+  (...args) =>
+    withScript(SCRIPT)(...args).catch(() => recover(...args));
 
 testUnfinishedAnswers(checkRenew);
 testAnswers(
@@ -28,6 +47,23 @@ testAnswers(
       await redis.watch(key);
       if ((await redis.get(key)) !== owner) return false;
       return (await redis.multi().pexpire(key, ttlMs).exec()) !== null;
+    },
+    'a cached SHA that falls back to EVAL': cachingSha(true),
+    'returning false after an error': afterError(async () => false),
+    'throwing its own error': afterError(() => Promise.reject(new Error('The renewal failed.'))),
+    'trying again after an error': afterError(withScript(SCRIPT)),
+    'a script with a timeout': (...args) =>
+      Promise.race([withScript(SCRIPT)(...args), sleep(1_000).then(() => false)]),
+    async 'WATCH that starts again after an error or an aborted EXEC'(redis, key, owner, ttlMs) {
+      for (;;) {
+        try {
+          await redis.watch(key);
+          if ((await redis.get(key)) !== owner) return false;
+          if (await redis.multi().pexpire(key, ttlMs).exec()) return true;
+        } catch {
+          await sleep(100);
+        }
+      }
     },
     'SET IFEQ': async (redis, key, owner, ttlMs) =>
       (await redis.call('SET', key, owner, 'IFEQ', owner, 'PX', ttlMs)) === 'OK',
@@ -47,6 +83,42 @@ testAnswers(
         redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2])
         return 1`),
       /created it again/,
+    ],
+    'a cached SHA without a fallback': [cachingSha(false), /^Redis forgets its scripts.*NOSCRIPT/],
+    'returning true after an error': [afterError(async () => true), HIDES_ERROR],
+    'returning true after three errors': [
+      afterError(afterError(afterError(async () => true))),
+      HIDES_ERROR,
+    ],
+    'only confirming the owner after an error': [
+      afterError(async (redis, key, owner) => (await redis.get(key)) === owner),
+      HIDES_ERROR,
+    ],
+    'falling back to PEXPIRE after an error': [
+      afterError(async (redis, key, _, ttlMs) => (await redis.pexpire(key, ttlMs)) === 1),
+      CHANGES_B,
+    ],
+    'PEXPIRE that only lengthens a lease': [
+      async (redis, key, _, ttlMs) => (await redis.pexpire(key, ttlMs, 'GT')) === 1,
+      CHANGES_B,
+    ],
+    'a script that compares only the beginning of the ID': [
+      withScript(
+        SCRIPT.replace(
+          "redis.call('GET', KEYS[1])",
+          "string.sub(redis.call('GET', KEYS[1]) or '', 1, #ARGV[1])",
+        ),
+      ),
+      /B's ID begins with A's ID.*changed the value or the expiry of B's key/,
+    ],
+    'a script that skips a renewal that would add less than a second': [
+      withScript(
+        SCRIPT.replace(
+          'return redis',
+          "if redis.call('PTTL', KEYS[1]) > ARGV[2] - 1000 then return 1 end return redis",
+        ),
+      ),
+      /its lease wasn't renewed/,
     ],
     'EXPIRE with milliseconds': [withScript(SCRIPT.replace('PEXPIRE', 'EXPIRE')), /30,000,000 ms/],
     'ignoring the TTL': [withScript(SCRIPT.replace('ARGV[2]', '30000')), /TTL of 12,345 ms/],

@@ -1,3 +1,5 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { checkToken } from '../token';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
 
@@ -23,6 +25,12 @@ testAnswers(
       if (!(await acquire(me)) || (await holder()) !== me) return null;
       const token = await increment();
       return (await holder()) === me ? token : null;
+    },
+    async 'timing the whole attempt against the length of the lease'(lock, counter, me) {
+      const startMs = performance.now();
+      if (!(await lock.acquire(me))) return null;
+      const token = await counter.increment();
+      return performance.now() - startMs < 10_000 ? token : null;
     },
     'a chain of promises': (lock, counter, me) =>
       lock
@@ -96,6 +104,43 @@ testAnswers(
       },
       WRONG_ORDER,
     ],
+    'allowing more time than the lease has': [
+      async (lock, counter, me) => {
+        const startMs = performance.now();
+        if (!(await lock.acquire(me))) return null;
+        const token = await counter.increment();
+        return performance.now() - startMs < 11_000 ? token : null;
+      },
+      /^In this run, A pauses for 10,001 ms before it increments.*B has token 1 and A has token 2/,
+    ],
+    'timing the lease from the reply to acquire': [
+      async (lock, counter, me) => {
+        if (!(await lock.acquire(me))) return null;
+        const startMs = performance.now();
+        const token = await counter.increment();
+        return performance.now() - startMs < 10_000 ? token : null;
+      },
+      /^In this run, A pauses for 10,001 ms before it sees the reply.*B has token 1 and A has token 2/,
+    ],
+    'timing each request on its own': [
+      async (lock, counter, me) => {
+        const startMs = performance.now();
+        if (!(await lock.acquire(me))) return null;
+        const grantedMs = performance.now();
+        const token = await counter.increment();
+        const longestMs = Math.max(grantedMs - startMs, performance.now() - grantedMs);
+        return longestMs < 10_000 ? token : null;
+      },
+      /pauses for 5,000 ms .* and for 5,001 ms .*B has token 1 and A has token 2/,
+    ],
+    'acquiring again if the lease has expired': [
+      async (lock, counter, me) => {
+        if (!(await lock.acquire(me))) return null;
+        const token = await counter.increment();
+        return (await lock.holder()) === me || (await lock.acquire(me)) ? token : null;
+      },
+      EITHER_WRONG_ORDER,
+    ],
     'not acquiring': [(_, counter) => counter.increment(), /the lock was never granted to `'A'`/],
     'using the time as the token': [
       async (lock, _, me) => ((await lock.acquire(me)) ? Date.now() : null),
@@ -128,3 +173,22 @@ testAnswers(
     ],
   },
 );
+
+test('the drawing shows the pause of the one client that it interrupts', async () => {
+  const { text, html } = await checkToken(async (lock, counter, me) =>
+    (await lock.acquire(me)) ? counter.increment() : null,
+  );
+  assert.match(text, /0 s +A pauses for 15,000 ms/);
+  assert.doesNotMatch(html, /clients pause/);
+});
+
+test("a counter in a variable is refused in the task's own terms", async () => {
+  let calls = 0;
+  const { verdict } = await checkToken(async (lock, counter, me) => {
+    if (++calls % 2 === 0) await lock.holder();
+    if (!(await lock.acquire(me))) return null;
+    const token = await counter.increment();
+    return (await lock.holder()) === me ? token : null;
+  });
+  assert.match(verdict.message, /^Your function seems to keep something in a variable/);
+});
