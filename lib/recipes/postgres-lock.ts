@@ -81,7 +81,7 @@ export function createLockPools(
       connectionTimeoutMillis: 5000,
       query_timeout: 5000,
       allowExitOnIdle: true,
-      keepAlive: true, // This stops a firewall from dropping idle connections.
+      keepAlive: true, // Firewalls may drop connections that stay silent.
       keepAliveInitialDelayMillis: 30_000,
       ...config,
       ...overrides,

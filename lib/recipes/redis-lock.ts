@@ -64,7 +64,7 @@ export function createLockClient(url: string): Redis {
       return 500; // The default delay can grow to several seconds.
     },
   });
-  // Every attempt to reconnect emits an error, so we log only new messages.
+  // Every failed reconnection emits an error, so we log only new messages.
   const logged = new Set<string>();
   redis.on('ready', () => logged.clear());
   redis.on('error', (error) => {

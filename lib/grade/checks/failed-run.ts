@@ -2,7 +2,7 @@
 import uniq from 'lodash/uniq';
 import type { RaceShownRun, RaceStep } from '../../race/browser';
 import { raceTimeline } from '../../show/race';
-import { Shown } from '../../show/shown';
+import type { Shown } from '../../show/shown';
 
 const MAX_DRAWN_STEPS = 20;
 /** This is enough to show how an endless run repeats itself. */
@@ -19,13 +19,10 @@ export function drawFailedRun(
   // A rule at the end of a run doesn't belong to any one step, so no step is marked for it.
   const failure = isCut || run.failure?.kind === 'atEnd' ? undefined : run.failure;
   const named = withNamedPauses(shown.steps);
-  const { html, text } = raceTimeline(
+  return raceTimeline(
     { ...shown, steps: (named ?? shown.steps).slice(0, maxSteps), failure },
     isCut ? `The first ${maxSteps} steps of the run` : '',
   );
-  const reword = (drawn: string): string =>
-    named ? drawn.replaceAll('clients pause for', 'pauses for') : drawn;
-  return new Shown(reword(html), reword(text));
 }
 
 /**

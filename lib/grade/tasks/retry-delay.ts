@@ -55,7 +55,7 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
       const [meanWasted, meanMs] = [meanBy(runs, wasted), meanBy(runs, totalMs)];
       if (meanWasted > maxWasted) {
         return failed(
-          `With ${clients} clients, each client wasted ${tenths(meanWasted)} attempts on average, and the limit is ${maxWasted}. ${explain(retryDelayMs, maxWasted, () => true)}`,
+          `With ${clients} clients, each client wasted ${tenths(meanWasted)} attempts on average, and the limit is ${maxWasted}. ${explain(retryDelayMs, maxWasted, () => TOO_NARROW)}`,
           draw(
             runs.find((run) => wasted(run) > maxWasted)!,
             clients,
@@ -66,9 +66,12 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
         const slowRun = runs.find((run) => totalMs(run) > maxMs)!;
         const longest = maxBy(slowRun, ({ delayMs = 0 }) => delayMs)!;
         // A few clients would finish in time with short delays, however similar those are.
-        const isNarrow = (min: number, max: number): boolean => clients > 3 && min > 0.75 * max;
+        const causeOf = (min: number, max: number): string =>
+          clients > 3 && min > 0.75 * max
+            ? 'These delays are long, and vary little compared with their length.'
+            : 'The row is idle most of the time, because the delays are too long.';
         return failed(
-          `With ${clients} clients, the last write succeeded after ${tenths(meanMs / 1_000)} s on average, and the limit is ${maxMs / 1_000} s. ${explain(retryDelayMs, longest.failures + 1, isNarrow)}`,
+          `With ${clients} clients, the last write succeeded after ${tenths(meanMs / 1_000)} s on average, and the limit is ${maxMs / 1_000} s. ${explain(retryDelayMs, longest.failures + 1, causeOf)}`,
           draw(slowRun, clients),
         );
       }
@@ -80,11 +83,13 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
   },
 );
 
+const TOO_NARROW = `That range is too narrow for this many clients, because each attempt takes ${ATTEMPT_MS} ms, so they keep colliding.`;
+
 /** Says what is wrong with the delays that the answer chooses after this many failures. */
 function explain(
   retryDelayMs: RetryDelayMsAnswer,
   failures: number,
-  isNarrow: (min: number, max: number) => boolean,
+  causeOf: (min: number, max: number) => string,
 ): string {
   const delays = withSeededRandom(() =>
     Array.from({ length: TRIALS }, () => retryDelayMs(failures)),
@@ -94,10 +99,7 @@ function explain(
   if (min === max) {
     return `${when}, every client gets the same delay of ${whole(min)} ms. As a result, clients that are rejected together retry together, no matter how long they wait.`;
   }
-  const cause = isNarrow(min, max)
-    ? `That range is too narrow for this many clients, because each attempt takes ${ATTEMPT_MS} ms, so they keep colliding.`
-    : 'The row is idle most of the time, because the delays are too long.';
-  return `${when}, the delays were between ${whole(min)} and ${whole(max)} ms. ${cause}`;
+  return `${when}, the delays were between ${whole(min)} and ${whole(max)} ms. ${causeOf(min, max)}`;
 }
 
 /** Returns the attempts of one run, in the order of their writes. */

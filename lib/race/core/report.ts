@@ -47,8 +47,9 @@ const FAULT_NAMES: Record<keyof RaceFaults, [singular: string, plural: string]> 
 };
 
 export const STILL_CLOCK =
-  "The queries read the database's clock, which stood still between requests. If your code compares " +
-  'or sorts timestamps, add faults: { pauses: [1] } to also try runs in which time passes.';
+  "The queries read the database's clock, which only advances during a timer or a pause. If your code " +
+  'compares or sorts timestamps, add faults: { pauses: [1] } to also try runs in which time passes ' +
+  'between other requests.';
 
 /** Returns the report of a result as plain text. */
 export function reportText(result: RaceResult): string {

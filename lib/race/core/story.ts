@@ -159,7 +159,9 @@ function describeStep(step: RaceStep): { action: string; reply?: string } {
     case 'timer':
       return { action: `is woken by a timer of ${formatNumber(step.ms!)} ms` };
     case 'pause':
-      return { action: `clients pause for ${formatNumber(step.ms!)} ms` };
+      return {
+        action: `${step.client ? 'pauses' : 'clients pause'} for ${formatNumber(step.ms!)} ms`,
+      };
     case 'crash':
       return { action: step.reason ? 'exits' : 'crashes' };
     case 'disconnect':

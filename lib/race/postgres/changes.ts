@@ -9,8 +9,8 @@ const COUNTS_CHANGES = /^(INSERT|UPDATE|DELETE|MERGE)$/;
 const NEVER_CHANGES = /^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|SHOW)$/;
 
 const SAME_TIMESTAMP =
-  'In this run, a query tested a timestamp for equality. Simulated time stands still between ' +
-  'requests, so a write may have stored the same value again, which is rare on a real server. For ' +
+  'In this run, a query may have tested a timestamp for equality. Simulated time stands still ' +
+  'between requests, so a write may have stored the same value again, which is rare on a real server. For ' +
   "optimistic locking, use a version number, which doesn't depend on the clock.";
 const TIED_TIMESTAMPS =
   'In this run, a query sorted by a timestamp. Simulated time stands still between requests, so ' +

@@ -59,7 +59,7 @@ export async function copyData(
   const [{ name: schema, isNew }] = await session.rows<Record<string, string>>(CHOOSE_SCHEMA);
   const cause = obstacle
     ? `It isn't possible to predict which rows this search will destroy (${shorten(obstacle.message, 200)})`
-    : `This search will delete or overwrite more than ${FEW_ROWS} rows`;
+    : `This search may delete or overwrite more than ${FEW_ROWS} rows`;
   let id: string | undefined;
   try {
     await session.rows(`${BEGIN}; ${isNew === 'true' ? create(schema) : ''}`);

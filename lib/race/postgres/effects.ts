@@ -207,7 +207,8 @@ function addNode(effects: Effects, name: string, node: any, isSetStatement: bool
       return;
     case 'A_Expr':
       effects.events.add(`call ${namesOf(node.name).at(-1)}`);
-      if (namesOf(node.name)[0] === '=') addColumns(effects, 'compare', node);
+      if (namesOf(node.name)[0] === '=' && !node.rexpr.SubLink)
+        addColumns(effects, 'compare', node);
       return;
     case 'ColumnRef':
       if (HIDDEN_STATE.test(namesOf(node.fields).at(-1)!)) effects.add('readsHiddenState');

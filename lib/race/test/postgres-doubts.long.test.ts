@@ -117,6 +117,9 @@ test('a failure of an optimistic lock on a timestamp names the clock as its caus
     cause,
   );
   assert.equal(await adviceFor('updated_at = now()', () => []), '');
+  const byQueue =
+    'updated_at = now() WHERE n >= 0 AND 0 = (SELECT 0 FROM doc WHERE updated_at <= now())';
+  assert.equal(await adviceFor(byQueue, () => []), '');
   const nowTwice = () => [new Date(), new Date()];
   assert.equal(await adviceFor('updated_at = greatest($1::timestamptz, $2)', nowTwice), '');
   assert.equal(await adviceFor('updated_at = $1 WHERE updated_at <= $2', nowTwice), '');
@@ -143,7 +146,7 @@ test("a query that would wait forever isn't shown as cancelled", async () => {
   assert.match(`${result}`, /would wait forever[^]*SET n = 2 WHERE id = 1 has to wait$/);
 });
 
-const STILL_CLOCK = /database's clock, which stood still.*pauses: \[1\]/;
+const STILL_CLOCK = /database's clock, which only advances.*pauses: \[1\]/;
 
 test('a pass that read the clock suggests a pause, which finds a ledger that sorts by now()', async (t) => {
   t.after(() => server.query('DROP TABLE ledger'));

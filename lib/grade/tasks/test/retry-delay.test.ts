@@ -40,7 +40,7 @@ const WRONG: Record<string, [Answer, RegExp]> = {
   ],
   'jitter that never grows': [
     (n) => Math.min(10_000, 100 * 2 ** n) + Math.random() * 100,
-    /With 50 clients, the last write .* the limit is 90 s.* between 10,00\d and 10,\d+ ms\. That range is too narrow/,
+    /With 50 clients, the last write .* the limit is 90 s.* between 10,00\d and 10,\d+ ms\. These delays are long, and vary little/,
   ],
   'a huge delay': [
     () => Math.random() * 60_000,
