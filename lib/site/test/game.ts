@@ -144,6 +144,19 @@ export function testGameInFull(site: Site): void {
     }
   });
 
+  test('three lost games earn no tick on a level that can be won', async () => {
+    const page = await site.open('play.html');
+    const [level] = await levelsOf(page);
+    const games = gamesOfLevel(level);
+    assert.ok(games.some(({ isWon }) => isWon));
+    for (const { ordering } of games.filter(({ isWon }) => !isWon).slice(0, 3)) {
+      if (await button(page, 'Restart').isEnabled()) await button(page, 'Restart').click();
+      await clickThrough(page, ordering);
+    }
+    assert.match(await page.locator('.turn').innerText(), /^No update was lost/);
+    assert.deepEqual(await ticked(page), []);
+  });
+
   test('a lost puzzle earns no tick, and its position survives a reload', async () => {
     const page = await site.open('play.html');
     const { name, graph } = await lastPuzzle(page);
