@@ -4,14 +4,16 @@ import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { parseNotebook } from '../../grade/runner/read-notebook';
 import type { MoveGraph } from '../../show/move-graph';
+import { CURRENT_RELEASE } from '../../test/release';
 import { possibleMoves } from '../client/game/graph';
 import { gamesOf } from '../test/puzzles';
 import { graphIn, listLevels } from './levels';
 
-const RELEASE = 'f881d29';
 const git = (...args: string[]): Buffer => execFileSync('git', args, { maxBuffer: Infinity });
 
-const files = git('grep', '-l', 'data-moves=', RELEASE, '--', 'notebooks').toString().trim();
+const files = git('grep', '-l', 'data-moves=', CURRENT_RELEASE, '--', 'notebooks')
+  .toString()
+  .trim();
 const released = new Map<string, MoveGraph>();
 for (const cell of files.split('\n').flatMap((file) => parseNotebook(git('show', file)).cells)) {
   const { level } = Object(cell.metadata?.lease_lab);
@@ -19,9 +21,13 @@ for (const cell of files.split('\n').flatMap((file) => parseNotebook(git('show',
 }
 const levels = listLevels();
 
-test('all sixteen released levels are still listed', () => {
+test('all released levels are still listed', () => {
   const names = ['NONE', 'WRITES_ONLY', 'READS_AND_WRITES', 'VERSION', ...released.keys()];
-  assert.equal(names.filter((name) => levels.some((level) => level.name === name)).length, 16);
+  assert.ok(names.length >= 16);
+  assert.deepEqual(
+    names.filter((name) => !levels.some((level) => level.name === name)),
+    [],
+  );
 });
 
 for (const [name, before] of released) {

@@ -240,7 +240,7 @@ const sheet = (code: string, below: string) =>
   `<div class="sheet"><div class="code" data-pagefind-weight="0.2"><pre>\n${code}</pre></div><div class="below" data-pagefind-ignore>${below}</div></div>`;
 
 /**
- * For each notebook, the anchors of releases 0.1.0 to 0.3.0 in page order, each with the id of its
+ * For each notebook, the anchors of the earlier releases in page order, each with the id of its
  * cell. They keep old links working after a heading changes or a cell is removed.
  */
 const RELEASED: Record<string, Record<string, string> | undefined> = releasedAnchors;
