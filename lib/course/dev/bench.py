@@ -41,14 +41,15 @@ def measure(name: str) -> dict[str, float]:
 
 
 def measure_idle() -> tuple[float, float]:
-    """Megabytes of the ten kernels of the two-hour path: right after the last lesson, and once they are idle."""
+    """Megabytes of the kernels of the two-hour path: right after the last lesson, and once they are idle."""
     managers = []
     for lesson in re.findall(r"★ *\| \[.*?\]\((.*?)\)", Path("notebooks/README.md").read_text("utf8")):
         manager, client, _ = start("tslab", "notebooks")
         managers.append(manager)
         for cell in nbformat.read(f"notebooks/{lesson}", 4).cells:
             if cell.cell_type == "code":
-                client.execute_interactive(cell.source, output_hook=lambda _: None, timeout=60)
+                reply = client.execute_interactive(cell.source, output_hook=lambda _: None, timeout=60)
+                assert reply["content"]["status"] == "ok", reply["content"]
     in_use = sum(map(memory_of, managers))
     time.sleep(IDLE_SECONDS)
     return in_use, sum(map(memory_of, managers))
@@ -69,5 +70,5 @@ for what, most in MOST.items():
     print(f"{what:33} {ours:5.0f}  plain tslab {plain:5.0f}  ratio {ratio:.2f}, at most {most}")
 in_use, idle = measure_idle()
 failed |= idle / in_use > 0.5
-print(f"{'ten idle kernels, MB':33} {idle:5.0f}  in use      {in_use:5.0f}  ratio {idle / in_use:.2f}, at most 0.5")
+print(f"{'idle kernels, MB':33} {idle:5.0f}  in use      {in_use:5.0f}  ratio {idle / in_use:.2f}, at most 0.5")
 sys.exit(failed)
