@@ -68,18 +68,21 @@ function scenariosFor(renew: RenewAnswer, url: string): Scenario<Shared>[] {
   const prompt = (key: string, owner: string, ttlMs: number, afterMs = 0): Scenario<Shared> => ({
     ...common,
     clients: { A: holder(key, owner, ttlMs, afterMs) },
-    async atEnd({ Redis }, { A }) {
-      if ((await Redis.get(key)) !== owner)
-        return "A called your function while it held the lock, but the key no longer contains A's ID.";
-      const { result, atMs } = A as NonNullable<Renewed>;
-      // A timer that the function has left behind makes the run last beyond its return.
-      const pttl = await Redis.pttl(key);
-      const leftMs = pttl < 0 ? pttl : pttl + Date.now() - atMs;
-      if (leftMs === ttlMs) return findWrongResult(result, true);
-      if (leftMs === FIRST_TTL_MS - afterMs)
-        return "A called your function while it held the lock, but its lease wasn't renewed.";
-      const left = leftMs < 0 ? 'never expires' : `expires in ${words(leftMs)} ms`;
-      return `A asked for a TTL of ${words(ttlMs)} ms while it held the lock, but its key ${left}.`;
+    invariants: {
+      async "A's lease is renewed"({ Redis }, { A }) {
+        const { result, atMs } = (A as Renewed) ?? {};
+        // This rule applies when the function returns, because a timer that it has left behind can
+        // make the run outlast the lease.
+        if (atMs !== Date.now()) return undefined;
+        if ((await Redis.get(key)) !== owner)
+          return "A called your function while it held the lock, but the key no longer contains A's ID.";
+        const leftMs = await Redis.pttl(key);
+        if (leftMs === ttlMs) return findWrongResult(result, true);
+        if (leftMs === FIRST_TTL_MS - afterMs)
+          return "A called your function while it held the lock, but its lease wasn't renewed.";
+        const left = leftMs < 0 ? 'never expires' : `expires in ${words(leftMs)} ms`;
+        return `A asked for a TTL of ${words(ttlMs)} ms while it held the lock, but its key ${left}.`;
+      },
     },
   });
   const renewing = holder(KEY, 'a1', RENEWED_TTL_MS);

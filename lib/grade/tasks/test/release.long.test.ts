@@ -14,6 +14,8 @@ const TWO_HOLDERS = /B and C both believe that they hold the lock/;
 const FALSE_SUCCESS = /returned `true`, although it didn't delete A's key/;
 const NOT_RELEASED = /its key is still there/;
 
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+
 const withScript = (script: string) => async (redis: Redis, key: string, value: string) =>
   (await redis.eval(script, 1, key, value)) === 1;
 
@@ -62,6 +64,8 @@ testAnswers(
       }
     },
     DELEX: async (redis, key, value) => (await redis.call('DELEX', key, 'IFEQ', value)) === 1,
+    'a script with a timeout that outlasts every lease': (...args) =>
+      Promise.race([withScript(SCRIPT)(...args), sleep(60_000).then(() => false)]),
     'GET before a script': async (redis, key, value) =>
       (await redis.get(key)) === value && withScript(SCRIPT)(redis, key, value),
   },
@@ -170,11 +174,15 @@ testAnswers(
     ],
     'returning nothing': [
       async (redis, key, value) => void (await redis.eval(SCRIPT, 1, key, value)),
-      /returned `undefined`/,
+      /returned `undefined`.*to say whether it deleted the key/,
     ],
     'ignoring the parameters': [
       (redis) => withScript(SCRIPT)(redis, 'lock', 'a1'),
       /with the key `lock:report` and the value `.*`.*still there/,
+    ],
+    'adding a prefix to a key that has none': [
+      (redis, key, value) => withScript(SCRIPT)(redis, key.replace(/^(lock:)?/, 'lock:'), value),
+      /with the key `lock` and.*still there/,
     ],
     'a syntax error in the script': [
       withScript(SCRIPT.replace('end', '')),
@@ -183,6 +191,10 @@ testAnswers(
     'forgetting to await the script': [
       async (redis, key, value) => (redis.eval(SCRIPT, 1, key, value) as unknown) === 1,
       /^There is no `await` before your call to `eval`/,
+    ],
+    'waiting for a message that nobody sends': [
+      (redis, key) => redis.blpop(`${key}:released`, 0),
+      /^Your function waited for ever when A ran it/,
     ],
     'retrying until the script succeeds': [
       async (...args) => {

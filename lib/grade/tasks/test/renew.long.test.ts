@@ -34,6 +34,11 @@ const afterError =
   (...args) =>
     withScript(SCRIPT)(...args).catch(() => recover(...args));
 
+const withTimeout =
+  (ms: number): RenewAnswer =>
+  (...args) =>
+    Promise.race([withScript(SCRIPT)(...args), sleep(ms).then(() => false)]);
+
 testUnfinishedAnswers(checkRenew);
 testAnswers(
   checkRenew,
@@ -52,8 +57,8 @@ testAnswers(
     'returning false after an error': afterError(async () => false),
     'throwing its own error': afterError(() => Promise.reject(new Error('The renewal failed.'))),
     'trying again after an error': afterError(withScript(SCRIPT)),
-    'a script with a timeout': (...args) =>
-      Promise.race([withScript(SCRIPT)(...args), sleep(1_000).then(() => false)]),
+    'a script with a timeout': withTimeout(1_000),
+    'a script with a timeout that outlasts the lease': withTimeout(60_000),
     async 'WATCH that starts again after an error or an aborted EXEC'(redis, key, owner, ttlMs) {
       for (;;) {
         try {
@@ -70,6 +75,7 @@ testAnswers(
   },
   {
     'doing nothing': [async () => true, /its lease wasn't renewed/],
+    'only waiting': [() => sleep(100).then(() => true), /its key expires in 9,900 ms/],
     PEXPIRE: [async (redis, key, _, ttlMs) => (await redis.pexpire(key, ttlMs)) === 1, CHANGES_B],
     'GET and then PEXPIRE': [
       async (redis, key, owner, ttlMs) =>
@@ -119,6 +125,28 @@ testAnswers(
         ),
       ),
       /its lease wasn't renewed/,
+    ],
+    'a script that reports success for any lease that is long enough': [
+      withScript(`if redis.call('PTTL', KEYS[1]) >= tonumber(ARGV[2]) then return 1 end ${SCRIPT}`),
+      /^Your function returned `true`, although A's lease had expired/,
+    ],
+    'a script that writes the owner before it compares the previous one': [
+      withScript(
+        SCRIPT.replace("'GET', KEYS[1]", "'SET', KEYS[1], ARGV[1], 'XX', 'KEEPTTL', 'GET'"),
+      ),
+      CHANGES_B,
+    ],
+    'a script that sets the key to the TTL': [
+      withScript(SCRIPT.replace("'PEXPIRE'", "'SET'")),
+      /no longer contains A's ID/,
+    ],
+    'a script that sets the key again without a TTL': [
+      withScript(SCRIPT.replace("'PEXPIRE', KEYS[1], ARGV[2]", "'SET', KEYS[1], ARGV[1]")),
+      /its key never expires/,
+    ],
+    'comparing the reply with a string': [
+      async (redis, ...args) => (await redis.eval(SCRIPT, 1, ...args)) === '1',
+      /returned `false`, although it renewed A's lease/,
     ],
     'EXPIRE with milliseconds': [withScript(SCRIPT.replace('PEXPIRE', 'EXPIRE')), /30,000,000 ms/],
     'ignoring the TTL': [withScript(SCRIPT.replace('ARGV[2]', '30000')), /TTL of 12,345 ms/],
