@@ -88,17 +88,23 @@ const release = ({ who, token }: Grant): Request => ({
       const aside = after.until ? undefined : '(the row is deleted)';
       return { says: 'releases the lock', aside, leases: [{ lane }] };
     }
+    const isHeldByAnother = before.until === 'future' && token !== before.token;
+    const damage = isHeldByAnother && damageTo(before, after);
     return {
       says: 'sends a release, which ends no lease',
-      problem:
-        after.until === 'future' &&
-        token !== before.token &&
-        after.token !== before.token &&
-        `${who} no longer held the lock, but its release changed \`token\` from ${before.token} to ${after.token}, which overwrote the current holder's token.`,
-      violation: `The token should still be ${before.token}.`,
+      problem: damage && `${who} no longer held the lock, but its release changed ${damage}.`,
+      violation: "The current holder's lease should be unchanged.",
     };
   },
 });
+
+function damageTo(before: Row, after: Row): string | false {
+  if (after.token !== before.token)
+    return `\`token\` from ${before.token} to ${after.token}, which overwrote the current holder's token`;
+  return (
+    after.expiry !== before.expiry && "`until`, which moved the end of the current holder's lease"
+  );
+}
 
 const EXPIRY: Request = {
   who: 'A',
@@ -131,11 +137,11 @@ const UNLOCK: SqlTask = {
     ('import-1', 1, now() + '1 year'), ('import_17', 2, now() + '1 year'),
     ('IMPORT_1', 1, now() + '1 year'), ('search', 1, '2000-01-01')`,
   target: `name = '${NAME}'`,
-  columns: `token::float8, CASE WHEN until IS NULL THEN 'NULL'
+  columns: `token::float8, until::text AS expiry, CASE WHEN until IS NULL THEN 'NULL'
     WHEN until > clock_timestamp() THEN 'future' ELSE 'past' END AS until`,
   changedOthers:
     'Your statement changed another lock. Restrict it to the lock whose name equals `$1`.',
-  show: ({ token, until }) => ({ token: token ?? '–', until: until ?? '–' }),
+  show: ({ token, until }) => ({ storedToken: token ?? '–', until: until ?? '–' }),
   runs: [
     handOver,
     // A's release is late. It must leave B with a lease that B can still release.

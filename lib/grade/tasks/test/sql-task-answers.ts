@@ -42,6 +42,14 @@ const fencedRead: Answers = {
     [`${READ} AND fence <= $1`, /saved token 1 in `fence`, but it returned no rows/],
     [`${READ} AND fence <= $1 RETURNING fence`, /returned 1, but the balance is 100/],
     [`${READ} AND fence < $1 RETURNING balance`, /token 2 isn't lower than `fence`, which was 2/],
+    [
+      `WITH u AS (${READ} AND fence <= $1 RETURNING id) SELECT balance FROM account, u`,
+      /returned 3 rows/,
+    ],
+    [
+      `WITH u AS (${READ} AND fence = $1::bigint - 1) SELECT balance FROM account WHERE id = 7 AND fence <= $1`,
+      /token 2 left `fence` at 0/,
+    ],
     [`${READ} RETURNING balance`, /changed `fence` from 2 to 1/],
     [`${READ} AND fence <= $1 RETURNING id, fence`, /without a `balance` column/],
     [`${READ} AND fence <= $1 RETURNING 100 AS balance`, /returned 100, but the balance is 110/],
@@ -90,6 +98,8 @@ const unlock: Answers = {
     `UPDATE locks SET until = 'epoch', token = token + 1 ${OWN}`,
     `UPDATE locks SET until = CASE WHEN token = $2 THEN now() ELSE until END WHERE name = $1`,
     `${FREE} WHERE name = $1 AND token <= $2`,
+    `${FREE}, token = token + 1 WHERE name = $1 AND (token = $2 OR until < now())`,
+    `${FREE} ${OWN} -- '$1' is the name.`,
     `UPDATE locks SET until = localtimestamp ${OWN}`,
     `UPDATE locks SET until = current_date ${OWN}`,
     `UPDATE locks SET until = '1970-01-01' ${OWN}`,
@@ -103,6 +113,7 @@ const unlock: Answers = {
   wrong: [
     [`DELETE FROM locks ${OWN}`, /B received token 1.*deleted the counter/],
     [`SELECT * FROM locks ${OWN}`, /still in the future/],
+    [`UPDATE locks SET token = NULL ${OWN}`, /^B couldn't acquire.*still in the future/],
     [`UPDATE locks SET until = NULL ${OWN}`, /`until` was `NULL`/],
     [`${FREE}, token = NULL ${OWN}`, /`token` was `NULL`/],
     [`${FREE}, token = 0 ${OWN}`, /lowered the counter/],
@@ -115,6 +126,15 @@ const unlock: Answers = {
     [
       `UPDATE locks SET token = token + 1, until = CASE WHEN token = $2 THEN now() ELSE until END WHERE name = $1`,
       /A no longer held the lock, but its release changed `token` from 2 to 3/,
+    ],
+    [
+      `UPDATE locks SET until = CASE WHEN token = $2 THEN now() ELSE LEAST(until, now() + '1 minute') END WHERE name = $1`,
+      /A no longer held the lock, but its release changed `until`/,
+    ],
+    // This deletes the row only if the lock has been released before.
+    [
+      `MERGE INTO locks USING (SELECT) AS s ON name = $1 AND token = $2 WHEN MATCHED AND until = 'epoch' THEN DELETE WHEN MATCHED THEN UPDATE SET until = 'epoch'`,
+      /B received token 1.*deleted the counter/,
     ],
     [`UPDATE locks SET until = now() AT TIME ZONE 'UTC' ${OWN}`, /in the future.* 8 hours behind/],
     [`${FREE} ${OWN} AND until > timezone('UTC', now())`, /in the future.* 8 hours behind/],
@@ -159,6 +179,15 @@ const publish: Answers = {
   wrong: [
     [`${SAVE} AND fence <= $1`, /already had file 2, so file 1 should have been rejected/],
     [`${SAVE} AND file < $2`, /Token 1 is stale/],
+    [`${SAVE} AND (fence <= $1 OR file = 0) AND file < $2`, /Token 1 is stale.* from 0 to 1\.$/],
+    [
+      `${SAVE} AND fence <= $1 AND file::text < $2::int::text`,
+      /File 10 is newer than file 3.* changed nothing/,
+    ],
+    [
+      'UPDATE catalogue SET fence = $1, file = file + 1 WHERE store = 17 AND fence <= $1 AND file < $2',
+      /should have been published.* changed `file` from 0 to 1\.$/,
+    ],
     [`${SAVE} AND fence = $1 AND file < $2`, /Token 2 isn't stale/],
     [
       'UPDATE catalogue SET file = $2 WHERE store = 17 AND fence <= $1 AND file < $2',
@@ -247,6 +276,7 @@ const repair: Answers = {
     [latest('store_id, entry DESC', `application = 'reprice.js'`), /didn't return store 75/],
     [latest('store_id, entry DESC', `written_by <> 'importer'`), /returned store 90.*`admin`/],
     [latest('store_id, entry DESC', `application LIKE '%.%'`), /didn't return store 95.*`scripts`/],
+    [`${JOINED} (store_id, fence) WHERE ${BY_SCRIPTS}`, /returned store 90.*`admin`/],
     [`${JOINED} (store_id, file) WHERE ${BY_SCRIPTS}`, /returned store 93.*`importer`/],
     [
       `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING bool_or(${BY_SCRIPTS}) AND NOT bool_or(written_by = 'admin') AND max(entry) = max(entry) FILTER (WHERE written_by <> 'importer')`,

@@ -10,6 +10,7 @@ import type { Database } from '../../../real/servers/database';
 import { host as pageHost } from '../../../site/client/postgres/host';
 import { startPostgres as startPGlite } from '../../../site/client/postgres/postgres';
 import { checkFencedRead } from '../fenced-read';
+import { checkPublish } from '../publish';
 import { checkStoresToRepair } from '../repair';
 import { checkUnlock } from '../unlock';
 import { assertVerdict, SQL_TASKS } from './sql-task-answers';
@@ -42,6 +43,68 @@ function testAnswers(): void {
   });
 }
 
+/** Returns the lines of the drawing that follows a verdict, with ` | ` between the columns. */
+async function drawingOf(checked: Promise<{ text: string }>): Promise<string[]> {
+  const [, ...lines] = (await checked).text.trim().split('\n');
+  return lines.map((line) => line.trim().replace(/ {2,}/g, ' | '));
+}
+
+function testDrawings(): void {
+  const { unlock, repair } = SQL_TASKS;
+
+  test('the drawing of a fenced read says which requests were rejected', async () => {
+    const update = 'UPDATE account SET fence = $1 WHERE id = 7';
+    assert.deepEqual(
+      await drawingOf(checkFencedRead(`${update} AND fence < 2 RETURNING balance`)),
+      [
+        'A reads 100 | token 1 | balance 100, fence 1',
+        'B reads 100 | token 2 | balance 100, fence 2',
+        'A tries to write 150: rejected | token 1 | balance 100, fence 2',
+        'B writes 110 | token 2 | balance 110, fence 2',
+        'A tries to read: rejected | token 3 | balance 110, fence 2',
+        'The read should return 110.',
+      ],
+    );
+    assert.match((await checkFencedRead(update)).text, /^A reads no balance/m);
+  });
+
+  test("the drawing of a release distinguishes the request's token from the stored one", async () => {
+    const sql = `UPDATE locks SET until = now() WHERE name = $1 AND token <> $2 + 1`;
+    assert.deepEqual(await drawingOf(checkUnlock(sql)), [
+      'A acquires the lock | token 1 | stored token 1, until future',
+      'A pauses until its lease has expired | stored token 1, until past',
+      'A sends a release, which ends no lease | token 1 | stored token 1, until past',
+      'B acquires the lock | token 2 | stored token 2, until future',
+      'B releases the lock | token 2 | stored token 2, until past',
+      'A sends a release, which ends no lease | token 1 | stored token 2, until past',
+      'B acquires the lock | token 3 | stored token 3, until future',
+      'A releases the lock | token 1 | stored token 3, until past',
+      'C acquires the lock | token 4 | stored token 4, until future',
+      'B and C both hold the lock.',
+    ]);
+    const { text } = await checkUnlock(unlock.wrong[0][0]);
+    assert.match(text, /^A releases the lock \(the row is deleted\)/m);
+  });
+
+  test('the drawing says that a file was published only if the request saved it', async () => {
+    const update = 'UPDATE catalogue SET fence = $1, file = GREATEST(file, $2) WHERE store = 17';
+    assert.deepEqual(await drawingOf(checkPublish(`${update} AND file <> $2`)), [
+      'A writes its batches | token 1 | fence 1, file 0',
+      'A publishes file 2 | token 1 | fence 1, file 2',
+      'B writes its batches | token 2 | fence 2, file 2',
+      'B tries to publish file 1: rejected | token 2 | fence 2, file 2',
+      'C tries to publish file 1 | token 3 | fence 3, file 2',
+      'The fence should be 2, and the file should be 2.',
+    ]);
+  });
+
+  test('a wrong store is shown with its own history', async () => {
+    const { text } = await checkStoresToRepair(repair.wrong[0][0]);
+    const logins = text.match(/(?<=^ *\d+ +)[a-z]+/gm);
+    assert.deepEqual(logins, ['importer', 'importer', 'scripts', 'importer']);
+  });
+}
+
 describe('on a server', () => {
   // The checks share one server, because starting it takes much longer than a check.
   let postgres: Database;
@@ -58,6 +121,17 @@ describe('on a server', () => {
   });
 
   testAnswers();
+  testDrawings();
+
+  test('the other transaction is really open, so no verdict mentions a simulation', async () => {
+    const { verdict } = await checkFencedRead(
+      `UPDATE account SET fence = $1 WHERE id = 7 AND fence <= $1
+      AND NOT EXISTS (SELECT FROM pg_stat_activity WHERE state = 'idle in transaction')
+      RETURNING balance`,
+    );
+    assert.match(verdict.message, /returned no rows.* overlapped another transaction/);
+    assert.doesNotMatch(verdict.message, /simulated/);
+  });
 
   test('a query that never ends is stopped', async () => {
     const { verdict } = await checkStoresToRepair(

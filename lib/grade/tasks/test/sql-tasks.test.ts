@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
 import { LIBRARY_ROOT } from '../../../root';
-import { notAttempted } from '../../checks/question';
+import { notAttempted, SetupError } from '../../checks/question';
+import { checkFencedRead } from '../fenced-read';
 import { checkPublish } from '../publish';
 import { checkStoresToRepair } from '../repair';
 import { checkUnlock, LOCKS_SCHEMA } from '../unlock';
@@ -32,8 +33,17 @@ test('a stub or a malformed answer gets its verdict without a server', async (t)
     assert.equal(verdict.result, 'failed');
     assert.match(verdict.message, reason);
   }
-  assert.match((await checkStoresToRepair('SELECT $1')).verdict.message, /no such parameter/);
+  assert.match((await checkStoresToRepair('SELECT $1')).verdict.message, /no such parameter\.$/);
   assert.equal(start.mock.callCount(), 0);
+});
+
+test("a connection that fails during the statement isn't blamed on the answer", async (t) => {
+  const [answer] = SQL_TASKS.fencedRead.right;
+  t.mock.method(servers, 'startPostgres', async () => ({
+    query: async (sql: string) => (sql === answer ? Promise.reject(new Error('ECONNRESET')) : []),
+    end: async () => {},
+  }));
+  await assert.rejects(checkFencedRead(answer), SetupError);
 });
 
 test('a release that is safe only on one connection fails on a real server', () =>
