@@ -59,6 +59,11 @@ function runKey(
   left: Letters,
   { tracksLostUpdates }: { tracksLostUpdates: boolean },
 ): string {
+  // The states above assume that a client keeps one token for a whole attempt. If it acquires the
+  // lock later in its job, it can send an old read with a new token, so only equal runs are merged.
+  if (run.steps.includes('acquire', 1)) {
+    return JSON.stringify([left, run.clients, run.lock, run.storage, run.included]);
+  }
   const { storage, convention } = run.options;
   const comparesTokens = storage !== 'NONE' && storage !== 'VERSION';
   // An outdated read leads to a lost update or, if storage compares versions, to a rejection.
