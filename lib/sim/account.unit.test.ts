@@ -59,10 +59,12 @@ test('clients that continue lose 164, 110 and 0 updates', () => {
 });
 
 test('rejections are counted, and a row records the stale token or version', () => {
-  assert.deepEqual(
-    scenario5().map(({ refused }) => refused),
-    [0, 68, 178],
-  );
+  const [orderings, firstLosing] = [560, 'AAPBBABP'];
+  assert.deepEqual(scenario5(), [
+    { storage: 'NONE', orderings, lost: 108, refused: 0, fine: 452, firstLosing },
+    { storage: 'WRITES_ONLY', orderings, lost: 54, refused: 68, fine: 438, firstLosing },
+    { storage: 'READS_AND_WRITES', orderings, lost: 0, refused: 178, fine: 382 },
+  ]);
   const { refusals, rows } = scenario(2);
   const { who, step, value, late, stale } = rows.find(({ refused }) => refused)!;
   assert.deepEqual(
@@ -71,12 +73,27 @@ test('rejections are counted, and a row records the stale token or version', () 
   );
 });
 
+test('a scenario has its title only with its own fencing mode', () => {
+  assert.match(scenario(1).title!, /without fencing/);
+  assert.equal(scenario(1, 'READS_AND_WRITES').title, undefined);
+});
+
+test('the account makes progress when storage accepts a write', () => {
+  const world = accountWorld({ storage: 'NONE' });
+  const run = world.start();
+  const progress = Array.from('AAA', (letter) => {
+    run.step(letter);
+    return world.progress!['a job is done'](run);
+  });
+  assert.deepEqual(progress, [false, false, true]);
+});
+
 test('a P is the pause of the client that is in the middle of its job', () => {
-  const { rows } = runOrdering('PAAPPBP', { storage: 'NONE' });
-  assert.deepEqual(
-    rows.filter(({ pauses }) => pauses).map(({ who }) => who),
-    ['All', 'A', 'A', 'B'],
-  );
+  const pausing = (ordering: string) =>
+    runOrdering(ordering, { storage: 'NONE' }).rows.flatMap((row) => (row.pauses ? row.who : []));
+  assert.deepEqual(pausing('PAAPPBP'), ['All', 'A', 'A', 'B']);
+  // C has finished its job, and B has failed to begin its own.
+  assert.deepEqual(pausing('CCCABPP'), ['A', 'A']);
 });
 
 test("rows record the highest token or the version, also for a learner's own storage class", () => {
@@ -84,6 +101,8 @@ test("rows record the highest token or the version, also for a learner's own sto
   const refuse = () => ({ kind: 'rejected' }) as const;
   const { rows } = scenario(1, () => ({ balance: 100, highest: 7, read: refuse, write: refuse }));
   assert.deepEqual(rows[0].storage, { balance: 100, highestToken: 7 });
+  const versioned = scenario(1, () => ({ balance: 100, version: 3, read: refuse, write: refuse }));
+  assert.deepEqual(versioned.rows[0].storage, { balance: 100, version: 3 });
 });
 
 test('the error for a misspelt name lists the valid names', () => {
