@@ -46,11 +46,11 @@ test('a client gives up after four attempts if storage rejects every request', (
 
 test('a client that finds its lease expired retries, but a later pause still loses an update', () => {
   for (const step of ['check', 'renew'] as const) {
-    const balanceAfter = (ordering: string) =>
-      runOrdering(ordering, { storage: 'NONE', steps: ['acquire', 'read', step, 'write'] })
-        .finalBalance;
-    assert.equal(balanceAfter('AAPBBBBAA'), 160, step);
-    assert.equal(balanceAfter('AAAPBBBBA'), 150, step);
+    const run = (ordering: string) =>
+      runOrdering(ordering, { storage: 'NONE', steps: ['acquire', 'read', step, 'write'] });
+    assert.match(stepsOf(run('AAPAA')), RegExp(`^acquire read pause ${step} acquire`));
+    assert.equal(run('AAPBBBBAA').finalBalance, 160, step);
+    assert.equal(run('AAAPBBBBA').finalBalance, 150, step);
   }
 });
 

@@ -59,6 +59,13 @@ test('a probability is a fraction in its lowest terms, or 0', () => {
   assert.equal(summarizeAccount({ ...setting, storage: 'VERSION' }).probability, '0');
 });
 
+test('of the shortest starts that lose an update, a summary names the first', () => {
+  // After BB or CC, A waits for the lease to expire and deposits, and then the reader overwrites it.
+  const three = { A: 3, B: 3, C: 3 };
+  const summary = summarizeAccount({ storage: 'NONE', convention: 'continue', letters: three });
+  assert.equal(summary.shortest, 'BB');
+});
+
 test('a count stops when it needs more states than its limit', () => {
   const setting: AccountSetting = { storage: 'NONE', convention: 'start-over', letters };
   const { states } = summarizeAccount(setting);

@@ -39,14 +39,15 @@ test('a rejected client retries, and a client that the ordering cuts short begin
 
 test('a client confirms and renews its lease until the lease has expired', () => {
   const story = new AccountStory({ storage: 'NONE' }).do('A', 'acquire');
-  story.pause('A', 8_500).do('A', 'check', 'renew').pause('A', 9_999).do('A', 'check');
+  story.pause('A', 8_500).do('A', 'check', 'renew').pause('A', 9_999).do('A', 'check', 'read');
   story.pause('A', 1).do('A', 'check', 'read').do('A', 'renew', 'read');
-  assert.deepEqual(told(story.trace()).slice(1, 9), [
+  assert.deepEqual(told(story.trace()).slice(1, 10), [
     'A pauses for 8.5 s',
     'A confirms its lease (1.5 s left)',
     'A renews its lease until 19.5 s',
     'A pauses for 9.999 s',
     'A confirms its lease (0.001 s left)',
+    'A reads 100',
     'A pauses for 0.001 s',
     'A finds that its lease has expired',
     'A fails to renew its lease, which has expired',
