@@ -178,9 +178,7 @@ export class LockHistory {
 
   /** A client's last call is `release`, so every write since its `acquire` belongs to that call. */
   private isByRelease({ client, order }: Write): boolean {
-    return this.calls.some(
-      (call) => call.client === client && call.method === 'acquire' && call.end.order < order,
-    );
+    return this.calls.some((call) => call.client === client && call.end.order < order);
   }
 
   private releaseBy(client: string): Call | undefined {

@@ -1,6 +1,7 @@
 // The challenge of exercise 3, in which the learner writes a lease lock over a conditional write.
 import mapValues from 'lodash/mapValues';
 import { ConnectionLost, type RaceClock, type RaceFaults, type Remote } from '../../race/browser';
+import { START_MS } from '../../race/core/globals';
 import type { IgnoredCalls } from '../checks/ignored-calls';
 import { quoteValue } from '../checks/message';
 import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/question';
@@ -23,6 +24,8 @@ interface Case {
   setting: string;
   plans: Record<string, Plan>;
   faults?: RaceFaults;
+  /** How many times as fast as the store's clock the clients' clocks run. */
+  clockRate?: number;
 }
 
 const MAX_ORDERINGS = 5_000;
@@ -73,6 +76,18 @@ const STAGES: Record<string, Case[]> = {
         C: { acquiresAtMs: JUST_AFTER_EXPIRY_MS },
       },
     },
+    // A skew affects only `Date`, so this case is the one that catches `performance.now()`.
+    {
+      setting:
+        "A, B, C and D ask for the lock at 0 s, 9.9 s, 10.1 s and 20.2 s, and never release it. Each client's own clock runs twice as fast as the store's.",
+      plans: {
+        A: {},
+        B: { acquiresAtMs: JUST_BEFORE_EXPIRY_MS },
+        C: { acquiresAtMs: JUST_AFTER_EXPIRY_MS },
+        D: { acquiresAtMs: 2 * JUST_AFTER_EXPIRY_MS },
+      },
+      clockRate: 2,
+    },
   ],
   'a late release': [
     {
@@ -118,14 +133,25 @@ async function judgeLeaseLock(answer: unknown): Promise<Verdict> {
     for (const each of STAGES[name]) {
       const { result, message, shows } = await runCase(lock, each);
       if (result === 'passed') continue;
+      const cause = (await mixesClocks(lock, each)) ? `${MIXED_CLOCKS} ` : '';
       return failed(
-        `${message} Your lock failed stage ${index + 1} of ${names.length}, **${name}**. ${each.setting}`,
+        `${cause}${message} Your lock failed stage ${index + 1} of ${names.length}, **${name}**. ${each.setting}`,
         shows,
       );
     }
   }
   const list = new Intl.ListFormat('en-GB').format(names);
   return passed(`Your lock passed all ${names.length} stages (${list}).`);
+}
+
+const MIXED_CLOCKS =
+  "Your lock mixes the client's own clock, such as `Date.now()`, with the store's clock. The clocks needn't agree, so use only the store's `nowMs`.";
+
+/** Returns whether a lock passes a case that it has failed, but only if the clocks agree. */
+async function mixesClocks(lock: Lock, failing: Case): Promise<boolean> {
+  const passesFrom = async (storeStartMs: number): Promise<boolean> =>
+    (await runCase(lock, failing, storeStartMs)).result === 'passed';
+  return (await passesFrom(START_MS)) && !(await passesFrom(START_MS / 2));
 }
 
 type Lock = Record<'acquire' | 'release', (store: object, owner: string) => unknown>;
@@ -170,17 +196,30 @@ function createStore(clock: RaceClock, history: LockHistory) {
 
 type Store = Remote<ReturnType<typeof createStore>>;
 
-async function runCase(lock: Lock, { plans, faults }: Case): Promise<Verdict> {
+/**
+ * The store's clock follows the times in the drawing, except that it starts at 1 ms. At 0, an answer
+ * that compares with `<=` would take the initial record for a valid lease.
+ */
+async function runCase(
+  lock: Lock,
+  { plans, faults, clockRate = 1 }: Case,
+  storeStartMs = 1,
+): Promise<Verdict> {
   // `race` replays a counterexample last, so this variable ends up describing that run.
   let history!: LockHistory;
   const remote = direct((raceClock) => {
-    // The store's clock follows the times in the drawing, except that it starts at 1 ms. At 0, an
-    // answer that compares with `<=` would take the initial record for a valid lease.
-    const startMs = raceClock.nowMs() - 1;
-    const clock = { nowMs: () => raceClock.nowMs() - startMs };
+    const startMs = raceClock.nowMs();
+    const clock = {
+      nowMs: () => storeStartMs + Math.floor((raceClock.nowMs() - startMs) / clockRate),
+    };
     history = new LockHistory(clock);
     return createStore(clock, history);
   });
+
+  /** Waits until the store's clock has advanced by `ms`. */
+  async function sleep(ms = 0): Promise<void> {
+    if (ms > 0) await new Promise((resolve) => setTimeout(resolve, ms * clockRate));
+  }
 
   async function run(
     shared: { remote: Store },
@@ -221,9 +260,4 @@ async function runCase(lock: Lock, { plans, faults }: Case): Promise<Verdict> {
   };
   const verdict = await judgeScenarios([scenario], () => '');
   return verdict.result === 'passed' ? verdict : failed(verdict.message, history.draw());
-}
-
-/** Waits on the clock that `race` simulates. */
-async function sleep(ms = 0): Promise<void> {
-  if (ms > 0) await new Promise((resolve) => setTimeout(resolve, ms));
 }

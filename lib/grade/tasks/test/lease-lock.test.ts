@@ -35,6 +35,45 @@ const WRONG: [mistake: string, stage: number, reason: RegExp, ...changes: [strin
     ['nowMs + 10', 'Date.now() + 10'],
   ],
   [
+    "computes the expiry time with the client's clock",
+    3,
+    /^Your lock mixes the client's own clock.*A's lease of 10 s had expired/,
+    ['nowMs + 10', 'Date.now() + 10'],
+  ],
+  [
+    "compares the expiry time with the client's clock",
+    1,
+    /^Your lock mixes the client's own clock.*both clients hold it/,
+    ['nowMs < record', 'new Date().getTime() < record'],
+  ],
+  [
+    "uses the client's monotonic clock",
+    3,
+    /B acquired the lock at 9\.9 s, so both clients hold it/,
+    ['nowMs < record', 'performance.now() < record'],
+    ['nowMs + 10', 'performance.now() + 10'],
+  ],
+  [
+    "computes the expiry time with the client's monotonic clock",
+    3,
+    /D's `acquire` returned `null` at 20\.2 s, although C's lease of 10 s had expired/,
+    ['nowMs + 10', 'performance.now() + 10'],
+  ],
+  [
+    'stores when its lease began, and so takes the initial record for a lease',
+    1,
+    /^A's `acquire` returned `null` at 0 s/,
+    ['nowMs < record', 'nowMs - 10_000 < record'],
+    ['nowMs + 10_000', 'nowMs'],
+  ],
+  ['returns NaN', 1, /`NaN`, but it has to return a number/, ['record.token + 1', 'NaN']],
+  [
+    'throws if it no longer holds the lock',
+    4,
+    /threw `Error: Not mine`/,
+    [IS_NOT_MINE, "if (record.owner !== owner) throw new Error('Not mine');"],
+  ],
+  [
     'never releases',
     2,
     /^A's `release` returned without changing the record.*`null` at \d s/,
@@ -138,19 +177,12 @@ for (const [mistake, stage, reason, ...changes] of WRONG) {
     assert.equal(verdict.result, 'failed');
     assert.match(verdict.message, new RegExp(`failed stage ${stage} of 7`));
     assert.match(verdict.message.split('Your lock failed stage')[0], reason);
+    assert.equal(/own clock/.test(verdict.message), mistake.includes('clock'), verdict.message);
     assert.match(html, /<table/);
     assert.doesNotMatch(text, /timer|nowMs…/);
     if (mistake !== 'loops on requests') assert.match(text, /\n +The run fails here\.\s*$/);
   });
 }
-
-test("only a lock that uses the client's clock is told about a fast clock", async () => {
-  for (const mistake of ["uses the client's clock", 'takes too short a lease']) {
-    const [, , , ...changes] = WRONG.find(([name]) => name === mistake)!;
-    const { verdict } = await runChallenge(model, ...changes);
-    assert.equal(/clock is 2 s fast/.test(verdict.message), mistake.includes('clock'));
-  }
-});
 
 test('the drawing shows the tokens, and ends at the step that fails', async () => {
   const { text } = await runChallenge(model, [': 0, token }', ': 0, token: 0 }']);
@@ -181,6 +213,12 @@ test('the drawing shows a lost request, even if the lock catches the error', asy
 test('a lock that never settles is told that it waits for something else', async () => {
   const { text } = await runChallenge(model, [PUT, 'await new Promise(() => {});']);
   assert.match(text, /^✗.*waits for something other than a request or a timer/);
+});
+
+test('an error outside every call is quoted, although there is no step to draw for it', async () => {
+  const late = "setTimeout(() => { throw new Error('Oops'); }, 500);";
+  const { text } = await runChallenge(model, ['const token =', `${late} const token =`]);
+  assert.match(text, /^✗.*threw `?Error: Oops.*failed stage 1/);
 });
 
 test('an answer without both functions is told which one is missing', async () => {
