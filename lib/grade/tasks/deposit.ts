@@ -69,9 +69,12 @@ function findLostDeposit(account: Account, returned: Returned): string | undefin
   const missing = sums.opening + A + B - balance;
   if (missing !== A && missing !== B) return undefined;
   if (acceptedWrites < 2 || returned.A !== true || returned.B !== true) return undefined;
-  const lost =
-    A === B ? 'one of the deposits' : `${missing === A ? 'A' : 'B'}'s deposit of ${missing}`;
-  return `The record accepted both clients' writes, but ${lost} was lost. The other client had read the balance before that deposit, and then overwrote it with ${balance}.`;
+  const [loser, writer] = missing === A ? 'AB' : 'BA';
+  const [lost, culprit] =
+    A === B
+      ? ['one of the deposits', 'The client that wrote last']
+      : [`${loser}'s deposit of ${missing}`, writer];
+  return `The record accepted both clients' writes, but ${lost} was lost. ${culprit} had read the balance before that deposit, and then overwrote it with ${balance}.`;
 }
 
 function findUnmarkedWrite(steps: RaceStep[]): string | undefined {

@@ -56,10 +56,7 @@ export const checkRetryDelay = task<RetryDelayMsAnswer>(
       if (meanWasted > maxWasted) {
         return failed(
           `With ${clients} clients, each client wasted ${tenths(meanWasted)} attempts on average, and the limit is ${maxWasted}. ${explain(retryDelayMs, maxWasted, () => TOO_NARROW)}`,
-          draw(
-            runs.find((run) => wasted(run) > maxWasted)!,
-            clients,
-          ),
+          draw(runs[0], clients),
         );
       }
       if (meanMs > maxMs) {

@@ -81,10 +81,9 @@ function findWrongOrder({ grants }: Lock, tokens: Tokens): string | undefined {
   return `${later} acquired the lock after ${earlier}, but ${later} has token ${tokens[later]} and ${earlier} has token ${tokens[earlier]}. A storage service would therefore accept ${earlier}'s stale write.`;
 }
 
-/** Adds the lease to a step that acquires the lock, because `race` sees no leases in memory. */
+/** Adds the lease to a grant, which is any reply of `true`, because `race` sees no leases in memory. */
 function withLease(step: RaceStep): RaceStep {
-  const { request, reply, client: holder = '', atMs } = step;
-  if (!request?.startsWith('acquire(')) return step;
+  const { reply, client: holder = '', atMs } = step;
   if (reply !== 'true') return { ...step, isRejected: reply === 'false' };
   const lease = { resource: 'lock', name: 'lock', holder, expiresAtMs: atMs + LEASE_MS };
   return { ...step, locks: [{ ...lease, change: 'acquired' }] };

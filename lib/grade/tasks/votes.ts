@@ -107,7 +107,7 @@ async function tryNodes(
         }
         requests.push(misuse ? request : { ...request, ...drawReply(state, replyMs) });
         return new Promise((resolve, reject) => {
-          if (misuse || state === 'hung') return;
+          if (state === 'hung') return;
           const reply = (): void => {
             if (!hasEnded) replied.add(index);
             if (state === 'crashed') reject(new Error(`${to} is down`));

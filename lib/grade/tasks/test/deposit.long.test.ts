@@ -1,7 +1,11 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
 import { checkDeposit, type MarkedRecord } from '../deposit';
+import { drawnRows } from './drawn-rows';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
 
-const LOST = /^The record accepted both clients' writes, but [AB]'s deposit of \d+ was lost/;
+const LOST =
+  /^The record accepted both clients' writes, but (B's deposit of 10 was lost\. A|A's deposit of 50 was lost\. B) had read/;
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function attempt(record: MarkedRecord, token: string, amount: number): Promise<boolean> {
@@ -33,6 +37,11 @@ testAnswers(
       await record.read();
       return attempt(record, token, amount);
     },
+    async 'testing the mark by writing the unchanged balance first'(record, token, amount) {
+      await record.mark(token);
+      const balance = await record.read();
+      return (await record.write(token, balance)) && record.write(token, balance + amount);
+    },
     'three attempts': retrying(3),
     'twenty attempts with a delay': retrying(20, 100),
     async 'repeating a rejected write once, which is useless but safe'(record, token, amount) {
@@ -56,6 +65,15 @@ testAnswers(
       },
       LOST,
     ],
+    'marking after reading, but only for a small amount': [
+      async (record, token, amount) => {
+        if (amount > 20) return attempt(record, token, amount);
+        const balance = await record.read();
+        await record.mark(token);
+        return record.write(token, balance + amount);
+      },
+      /A's deposit of 50 was lost\. B had read the balance .* overwrote it with 110\./,
+    ],
     'marking again before writing': [
       async (record, token, amount) => {
         await record.mark(token);
@@ -78,7 +96,7 @@ testAnswers(
     ],
     'using the amount as the token': [
       (record, _, amount) => attempt(record, String(amount), amount),
-      /^In this run, .* both clients deposit 25\..*one of the deposits was lost/,
+      /^In this run, .* both clients deposit 25\..*one of the deposits was lost\. The client that wrote last had read/,
     ],
     'taking the expected balance as proof of its own write': [
       async (record, token, amount) => {
@@ -100,7 +118,10 @@ testAnswers(
       (...args) => attempt(...args).then(() => true),
       /`true` for A's deposit of 50 and `true` for B's deposit of 10, so the balance should be 160/,
     ],
-    'returning nothing': [(...args) => attempt(...args).then(() => {}), /returned `undefined`/],
+    'returning nothing': [
+      (...args) => attempt(...args).then(() => {}),
+      /returned `undefined` to A, but it has to return `true` or `false`/,
+    ],
     'ignoring the amount': [(record, token) => attempt(record, token, 10), /should be 150/],
     'marking and writing again without reading': [
       async (record, token, amount) => {
@@ -138,3 +159,17 @@ testAnswers(
     ],
   },
 );
+
+test('the drawing shows only the requests, each with the record that it left', async () => {
+  const checked = await checkDeposit(async (record, token, amount) => {
+    await sleep(100);
+    await record.write(token, amount);
+    return attempt(record, token, 10);
+  });
+  assert.deepEqual(drawnRows(checked), [
+    "A write('x7k2', 50) → false (rejected) mark '', balance 100",
+    "A mark('x7k2') → done mark 'x7k2', balance 100",
+    "A read() → 100 mark 'x7k2', balance 100",
+    "A write('x7k2', 110) → true mark 'x7k2', balance 110",
+  ]);
+});

@@ -4,6 +4,7 @@ import test from 'node:test';
 import { scheduler, setImmediate as immediate, setTimeout as wait } from 'node:timers/promises';
 import { notAttempted } from '../../checks/question';
 import { checkImportRows } from '../import-rows';
+import { drawnRows } from './drawn-rows';
 
 type Answer = Parameters<typeof checkImportRows>[0];
 
@@ -179,6 +180,18 @@ const WRONG: Record<string, [Answer, RegExp]> = {
     },
     /passed `undefined` .* no row was left.* This import had no rows\./,
   ],
+  'returning early unless there are several rows': [
+    (rows, ...rest) => rows.length > 1 && loop(() => wait(0))(rows, ...rest),
+    /This import had one row\.$/,
+  ],
+  'the wrong order, in a loop that is not awaited': [
+    (rows, ...rest) => void loop(() => wait(0))(rows.toReversed(), ...rest),
+    /^Your function passed `'row 13'`/,
+  ],
+  'an error that nothing awaits': [
+    loop(() => (void Promise.reject(new Error('oops')), wait(0))),
+    /threw `Error: oops` in code that nothing awaited, after/,
+  ],
   'an endless loop on one row': [
     (rows, importRow) => {
       for (;;) importRow(rows[0]);
@@ -203,8 +216,61 @@ for (const [name, [answer, reason]] of Object.entries(WRONG)) {
     assert.match(verdict.message, reason);
     assert.match(text, /\d s {2}A (acquires|renews)/);
     assert.ok(text.split('\n').length < 16, text);
+    assert.match(text, /\n +The [^\n]+\.\s*$/, 'The drawing ends with the mistake.');
   });
 }
+
+test('the drawing merges consecutive renewals, and the watchdog stops when one fails', async () => {
+  const slowAndDeaf: Answer = async (rows, importRow) => {
+    for (const row of rows) {
+      await wait(7_000);
+      importRow(row);
+    }
+  };
+  assert.deepEqual(drawnRows(await checkImportRows(slowAndDeaf)), [
+    '0 s A acquires the lock until 10 s',
+    '3 s A fails to renew the lease and the watchdog aborts the signal',
+    '7 s A imports row 1',
+    'The signal has been aborted.',
+  ]);
+  assert.deepEqual(drawnRows(await checkImportRows(() => wait(7_000))), [
+    '0 s A acquires the lock until 10 s',
+    '3 s A renews the lease repeatedly until 16 s',
+    '7 s A returns',
+    'The import is incomplete.',
+  ]);
+});
+
+test('the drawing has a renewal every 3 s, and says so if it omits the beginning', async () => {
+  const stoppingAfter = (count: number) =>
+    checkImportRows((rows, ...rest) => loop(() => immediate())(rows.slice(0, count), ...rest));
+  assert.deepEqual(drawnRows(await stoppingAfter(11)), [
+    '0 s A acquires the lock until 10 s',
+    '0 s A imports rows 1 to 3',
+    '3 s A renews the lease until 13 s',
+    '3 s A imports rows 4 to 6',
+    '6 s A renews the lease until 16 s',
+    '6 s A imports rows 7 to 9',
+    '9 s A renews the lease until 19 s',
+    '9 s A imports rows 10 to 11',
+    '11 s A returns',
+    'The import is incomplete.',
+  ]);
+  assert.deepEqual(drawnRows(await stoppingAfter(12)).slice(0, 2), [
+    'The end of the run',
+    '0 s A imports rows 1 to 3',
+  ]);
+});
+
+test("a browser's scheduler.yield is simulated during the check, and then comes back", async (t) => {
+  const browser = { yield: () => Promise.reject(new Error('This is the real function.')) };
+  const real = browser.yield;
+  Reflect.set(globalThis, 'scheduler', browser);
+  t.after(() => Reflect.deleteProperty(globalThis, 'scheduler'));
+  const { verdict } = await checkImportRows(loop(() => browser.yield()));
+  assert.equal(verdict.result, 'passed', verdict.message);
+  assert.equal(browser.yield, real);
+});
 
 test('the stub is not attempted, and a value that is no function fails', async () => {
   assert.equal((await checkImportRows(async () => notAttempted())).verdict.result, 'not attempted');

@@ -52,17 +52,24 @@ test('a prediction may name its field `rejected`, and is judged in the same way'
 });
 
 test('a prediction that is blank or unreadable is named, and no run is drawn', async () => {
-  for (const [to, result] of [
-    ['notAttempted()', 'not attempted'],
-    ['150', 'failed'],
-    ['{ finalBalance: 150 }', 'failed'],
-  ]) {
+  for (const [to, result, reason] of [
+    ['notAttempted()', 'not attempted', /is still `notAttempted\(\)`/],
+    ['150', 'failed', /is `150`, but it has to be an object/],
+    ['{ finalBalance: 150 }', 'failed', /missing the field `refused`/],
+  ] as const) {
     const { verdict, html } = await runChallenge(model, [
       "{ finalBalance: 150, refused: 'nothing' }",
       to,
     ]);
     assert.equal(verdict.result, result);
     assert.match(verdict.message, /BBPAABA/);
+    assert.match(verdict.message, reason);
     assert.doesNotMatch(html, /<table/);
   }
+});
+
+test("an error in a prediction's own code is quoted as an error", async () => {
+  const finalBalance = { toString: () => assert.fail('oops') };
+  const { verdict } = await checkPredictions({ APBBAB: { finalBalance } });
+  assert.match(verdict.message, /^The check was stopped by this error: .*oops/);
 });

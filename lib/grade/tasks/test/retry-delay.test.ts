@@ -3,6 +3,7 @@ import { randomInt } from 'node:crypto';
 import test from 'node:test';
 import { notAttempted } from '../../checks/question';
 import { checkRetryDelay } from '../retry-delay';
+import { drawnRows } from './drawn-rows';
 
 type Answer = Parameters<typeof checkRetryDelay>[0];
 
@@ -73,6 +74,32 @@ for (const [name, [answer, reason]] of Object.entries(WRONG)) {
     assert.match(text, /0\.1 s {2}[ABC] is rejected and waits/);
   });
 }
+
+test('the drawing shows every write of three clients', async () => {
+  assert.deepEqual(drawnRows(await checkRetryDelay((n) => 1_000 * 2 ** n)), [
+    'The writes in one run',
+    '0.1 s A writes successfully',
+    '0.1 s B is rejected and waits 2,000 ms',
+    '0.1 s C is rejected and waits 2,000 ms',
+    '2.2 s B writes successfully',
+    '2.2 s C is rejected and waits 4,000 ms',
+    '6.3 s C writes successfully',
+  ]);
+});
+
+test('the drawing shows only three writes each of the three slowest of many clients', async () => {
+  assert.deepEqual(drawnRows(await checkRetryDelay(() => 500)), [
+    'The first writes of the three slowest of the 50 clients, in one run',
+    ...['0.1 s', '0.7 s', '1.3 s'].flatMap((time) =>
+      [...'ABC'].map((client) => `${time} ${client} is rejected and waits 500 ms`),
+    ),
+  ]);
+});
+
+test('if only a few runs are too slow, one of those is drawn', async () => {
+  const { text } = await checkRetryDelay(() => (Math.random() < 0.05 ? 100_000 : 100));
+  assert.match(text, /With 3 clients[^]* is rejected and waits 100,000 ms/);
+});
 
 test('a result that is not a delay is named', async () => {
   for (const result of [NaN, -1, Infinity, undefined, '5', Promise.resolve(5)]) {

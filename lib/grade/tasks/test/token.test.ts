@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { checkToken } from '../token';
+import { drawnRows } from './drawn-rows';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
 
 const WRONG_ORDER = /^B acquired the lock after A, but B has token 1 and A has token 2\./;
@@ -120,7 +121,7 @@ testAnswers(
         const token = await counter.increment();
         return performance.now() - startMs < 10_000 ? token : null;
       },
-      /^In this run, A pauses for 10,001 ms before it sees the reply.*B has token 1 and A has token 2/,
+      /^In this run, A pauses for 10,001 ms before it sees the reply to `acquire`\. B acquired.*B has token 1 and A has token 2/,
     ],
     'timing each request on its own': [
       async (lock, counter, me) => {
@@ -142,6 +143,39 @@ testAnswers(
       EITHER_WRONG_ORDER,
     ],
     'not acquiring': [(_, counter) => counter.increment(), /the lock was never granted to `'A'`/],
+    'ignoring the result of acquire': [
+      (lock, counter, me) => lock.acquire(me).then(counter.increment),
+      /returned token 2 to B, although the lock was never granted to `'B'`/,
+    ],
+    'returning the same token every time': [
+      async (lock, counter, me) => {
+        if (!(await lock.acquire(me))) return null;
+        await counter.increment();
+        return (await lock.holder()) === me ? 1 : null;
+      },
+      /B has token 1 and A has token 1\./,
+    ],
+    'returning the result of the confirmation': [
+      async (lock, counter, me) => {
+        if (!(await lock.acquire(me))) return null;
+        return (await counter.increment()) && (await lock.holder()) === me;
+      },
+      /returned `true` to A, but it has to return either a number/,
+    ],
+    'returning the value from before the increment': [
+      async (lock, counter, me) =>
+        (await lock.acquire(me)) ? (await counter.increment()) - 1 : null,
+      /returned `0` to A, but it has to return either a number from the counter/,
+    ],
+    'confirming just as the lease expires': [
+      async (lock, counter, me) => {
+        if (!(await lock.acquire(me))) return null;
+        const token = await counter.increment();
+        await new Promise((resolve) => setTimeout(resolve, 10_000));
+        return (await lock.holder()) === me ? token : null;
+      },
+      /returned `null` to A instead of a token/,
+    ],
     'using the time as the token': [
       async (lock, _, me) => ((await lock.acquire(me)) ? Date.now() : null),
       /either a number from the counter or `null`/,
@@ -180,6 +214,35 @@ test('the drawing shows the pause of the one client that it interrupts', async (
   );
   assert.match(text, /0 s +A pauses for 15,000 ms/);
   assert.doesNotMatch(html, /clients pause/);
+});
+
+test('the drawing shows which requests acquired a lease, and which were rejected', async () => {
+  const checked = await checkToken(async (lock, counter, me) => {
+    await lock.acquire(me);
+    return counter.increment();
+  });
+  assert.deepEqual(drawnRows(checked), [
+    "A acquire('A') → true (A's lease lasts until 10,000 ms)",
+    'A increment() → 1',
+    "B acquire('B') → false (rejected)",
+    'B increment() → 2',
+  ]);
+});
+
+test("the drawing of a narrow miss has the stated times, and omits the check's timers", async () => {
+  const checked = await checkToken(async (lock, counter, me) => {
+    const startMs = performance.now();
+    if (!(await lock.acquire(me))) return null;
+    const token = await counter.increment();
+    return performance.now() - startMs < 11_000 ? token : null;
+  });
+  assert.deepEqual(drawnRows(checked), [
+    "0 s A acquire('A') → true (A's lease lasts until 10,000 ms)",
+    "10 s B acquire('B') → true (B's lease lasts until 20,000 ms)",
+    '10 s B increment() → 1',
+    '10.001 s A increment() → 2',
+    'This step violates "a later grant has a higher token".',
+  ]);
 });
 
 test("a counter in a variable is refused in the task's own terms", async () => {

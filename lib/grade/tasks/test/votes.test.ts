@@ -2,8 +2,10 @@ import '../../../race'; // This makes `wait` use simulated time, as importing th
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { RunPicture } from '../../../show/diagram';
 import { notAttempted } from '../../checks/question';
 import { checkVotes, type RedlockNode } from '../votes';
+import { drawnRows } from './drawn-rows';
 
 type Answer = Parameters<typeof checkVotes>[0];
 type Ask = (node: RedlockNode, value: string) => Promise<unknown>;
@@ -125,6 +127,21 @@ const WRONG: Record<string, [Answer, RegExp]> = {
     },
     /four nodes hung, your function returned 0 instead of 1\. It returned before node 5 had replied/,
   ],
+  'requests in turn, for 60 ms in total': [
+    (nodes, value) => {
+      const deadline = wait(60);
+      return inTurn((node) => Promise.race([within(50)(node, value), deadline]))(nodes, value);
+    },
+    /one node hung, your function returned 2 instead of 4\. It returned before node 4 had replied/,
+  ],
+  'returning at a deadline while the requests continue in turn': [
+    (nodes, value) => Promise.race([inTurn(within(50))(nodes, value), wait(50, 0)]),
+    /one node hung, your function returned 0 instead of 4\. It asked 3 of the 5 nodes/,
+  ],
+  'stopping before the last reply, which comes from the first node': [
+    (nodes, value) => until((votes) => votes === 4)(nodes.toReversed(), value),
+    /returned 4 instead of 5\. It returned before node 1 had replied/,
+  ],
   'stopping at a majority': [
     until((votes, failures) => votes === 3 || votes + failures === 5),
     /returned 3 instead of 5\. It returned before node 4 had replied/,
@@ -219,6 +236,32 @@ for (const [name, [answer, reason]] of Object.entries(WRONG)) {
     assert.match(text, /\d s {2}A (asks|returns)/);
   });
 }
+
+test('the drawing shows every kind of reply, and the result', async () => {
+  const [answer] = WRONG['stopping when a majority is impossible'];
+  const checked = await checkVotes(answer);
+  assert.deepEqual(drawnRows(checked), [
+    '0 s A asks node 1 → an error after 1 ms',
+    '0 s A asks node 2 → no reply',
+    '0 s A asks node 3 → null after 1 ms',
+    '0 s A asks node 4 → an error after 1 ms',
+    "0 s A asks node 5 → 'OK' after 1 ms",
+    '0.001 s A returns 0',
+  ]);
+  const { rows }: RunPicture = JSON.parse(/data-run='([^']*)'/.exec(checked.html)![1]);
+  const crossed = rows.filter(({ refused }) => refused).map(({ to }) => to);
+  assert.deepEqual(crossed, ['node 1', 'node 3', 'node 4']);
+});
+
+test('the drawing ends with a wrong request, or with a result that is no number', async () => {
+  assert.deepEqual(drawnRows(await checkVotes(WRONG['the wrong value'][0])), [
+    '0 s A asks node 1',
+    'The request has the wrong value.',
+  ]);
+  assert.deepEqual(drawnRows(await checkVotes(() => true)), [
+    '0 s A returns, but not with a number',
+  ]);
+});
 
 test('the stub is not attempted, and a value that is no function fails', async () => {
   assert.equal((await checkVotes(async () => notAttempted())).verdict.result, 'not attempted');
