@@ -72,7 +72,10 @@ const CLIENTS = ['A', 'B', 'C'];
 /** A sleep may end before a request completes this many times, so sleeping doesn't fix a race. */
 const MAX_SLOW_REQUESTS = 2;
 const HOUR_MS = 3_600_000;
-/** How often a client can poll for a lock in that hour. Many attempts take long to simulate. */
+/**
+ * How often a client can poll for a lock in that hour. Many attempts take long to simulate, so only
+ * the first case in which the client polls allows them.
+ */
 const ATTEMPTS = { firstCase: 1_100, otherCases: 30 };
 const MAX_STEPS = 100;
 const MAX_STEPS_IN_AN_HOUR = 20_000;
@@ -112,8 +115,9 @@ export function* scenariosFor<Args extends unknown[]>(
   }
 
   // Each of A's requests is slow in turn, which exposes a client that stops waiting for the lock.
+  let hasPolled = false;
   for (const each of pairs) {
-    const attempts = each === pairs[0] ? ATTEMPTS.firstCase : ATTEMPTS.otherCases;
+    const attempts = hasPolled ? ATTEMPTS.otherCases : ATTEMPTS.firstCase;
     for (let slowRequest = 1, sent = 1; slowRequest <= sent; slowRequest += 1) {
       sent = 0;
       let retries = 0;
@@ -124,6 +128,7 @@ export function* scenariosFor<Args extends unknown[]>(
         delaysOf: (client) => (client === 'A' ? { nextRequestMs } : { nextRetryMs }),
         search: { replay: '', maxSteps: MAX_STEPS_IN_AN_HOUR },
       });
+      hasPolled ||= retries > 0;
     }
   }
 }

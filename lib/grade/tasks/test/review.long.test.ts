@@ -55,6 +55,13 @@ test('all pull requests look the same until the learner has decided', async () =
   assert.equal(outputs.size, 1);
 });
 
+test('a review that lacks a decision or a function is told so', async () => {
+  const messageFor = async (answer: unknown) =>
+    (await checks.checkStock(answer as never)).verdict.message;
+  assert.match(await messageFor(undefined), /^Your decision is `undefined`, but/);
+  assert.match(await messageFor({ decision: 'approve' }), /but it must be a function/);
+});
+
 describe('getAccessToken', () => {
   const read = ({ db }: App, user: string) => db.get<Login>(`login:${user}`);
   async function renew({ db, api }: App, user: string, login: Login) {
@@ -67,6 +74,10 @@ describe('getAccessToken', () => {
     return login.expired ? renew(app, user, login) : login.access;
   }
   const REUSED = /`'r1'` is used twice/;
+  test('the drawing shows that the provider rejects a reused refresh token', async () => {
+    const { text } = await checks.checkLogin({ decision: 'request changes', code: job });
+    assert.match(text, /refreshLogin\('r1'\) → .*'a2'.*refreshLogin\('r1'\) → 'already used'/s);
+  });
   testRepairs(
     checks.checkLogin,
     'request changes',
@@ -77,6 +88,10 @@ describe('getAccessToken', () => {
       },
       'reading only under the lock': (app, user) => app.locks.withLock(user, () => job(app, user)),
       'acquiring and releasing by hand': (app, user) => byHand(app, user, () => job(app, user)),
+      async 'releasing without awaiting, while another call waits'(app, user) {
+        await app.locks.acquire(user);
+        return job(app, user).finally(() => void app.locks.release(user));
+      },
       'polling for the lock': (app, user) => polling(app, user, () => job(app, user)),
     },
     {
@@ -117,6 +132,21 @@ describe('getAccessToken', () => {
         },
         /`'r0'` is used twice/,
       ],
+      'sending the access token': [
+        async (app, user) => app.api.refreshLogin((await read(app, user)).access),
+        /a1 is not a refresh token/,
+      ],
+      'saving only the new access token': [
+        (app, user) =>
+          byHand(app, user, async () => {
+            const login = await read(app, user);
+            if (!login.expired) return login.access;
+            const renewed = await app.api.refreshLogin(login.refresh);
+            await app.db.set(`login:${user}`, { ...renewed, refresh: login.refresh });
+            return renewed.access;
+          }),
+        /doesn't end with the newest login/,
+      ],
       'catching the error': [
         async (app, user) => {
           const login = await read(app, user);
@@ -143,7 +173,7 @@ describe('addPoints', () => {
   }
   const job = ({ db }: App, ...args: [string, string, number]) =>
     db.transaction((tx) => both(tx, ...args));
-  const MISMATCH = /the committed receipts add up/;
+  const MISMATCH = /add up to a balance of 130, but the committed balance is 1[12]0\.$/;
   testRepairs(
     checks.checkPoints,
     'request changes',
@@ -171,7 +201,10 @@ describe('addPoints', () => {
           }),
         MISMATCH,
       ],
-      'doing nothing': [nothing, /points haven't been added/],
+      'doing nothing': [
+        nothing,
+        /20\)`. Every call has finished, but A's points haven't been added/,
+      ],
       'removing the lock': [job, MISMATCH],
       'one lock for everybody': [
         (app, ...args) => byHand(app, 'all', () => job(app, ...args)),
@@ -179,7 +212,7 @@ describe('addPoints', () => {
       ],
       'removing the transaction': [
         (app, ...args) => byHand(app, args[0], () => both(app.db, ...args)),
-        MISMATCH,
+        /balance of 110, but the committed balance is 100. The two writes were not committed together/,
       ],
       'a second lock around the transaction, with the same key': [
         (app, ...args) => byHand(app, args[0], () => byHand(app, args[0], () => job(app, ...args))),
@@ -224,6 +257,23 @@ describe('setPrice', () => {
       }
     } while (looksAfterRelease && (await app.db.get(`dirty:${key}`)));
   };
+  async function notAwaiting(app: App, key: string, price: number) {
+    await save(app, key, price);
+    void app.locks.withLock(key, () => copy(app, key));
+  }
+  const skippingUnchanged = (app: App, key: string, price: number) =>
+    byHand(app, key, async () => {
+      if ((await app.db.get(`price:${key}`)) === price) return;
+      await save(app, key, price).then(() => copy(app, key));
+    });
+  test('the drawing ends where a call returns too early', async () => {
+    const { text } = await checks.checkPrice({ decision: 'request changes', code: notAwaiting });
+    assert.match(text, /A set\('price:tea', 6\) → done\s+This step violates "a call finishes/);
+  });
+  test('the drawing shows that a later call starts late, but is not slow', async () => {
+    const { text } = await checks.checkPrice({ decision: 'approve', code: skippingUnchanged });
+    assert.match(text, /3600 s +C acquire.*\n3600 s +C get.*\n3600 s +C release/);
+  });
   test('the drawing accounts for every attempt at a busy lock', async () => {
     const { text } = await checks.checkPrice({ decision: 'request changes', code: trying(10) });
     assert.match(text, /tryAcquire\('tea'\) → false, 10 times in a row/);
@@ -275,19 +325,13 @@ describe('setPrice', () => {
         },
         /throws `Error: busy`, although no request has failed/,
       ],
-      'not awaiting withLock': [
-        async (app, key, price) => {
-          await save(app, key, price);
-          void app.locks.withLock(key, () => copy(app, key));
-        },
-        /its call to `withLock` is still in progress/,
+      'not awaiting withLock': [notAwaiting, /its call to `withLock` is still in progress/],
+      'saving the price under another key': [
+        (app, key, price) => app.db.set(key, price).then(() => copy(app, key)),
+        /6 was never saved/,
       ],
       'skipping a price that a failed call has saved': [
-        (app, key, price) =>
-          byHand(app, key, async () => {
-            if ((await app.db.get(`price:${key}`)) === price) return;
-            await save(app, key, price).then(() => copy(app, key));
-          }),
+        skippingUnchanged,
         /C starts after A and B have finished. Every call has finished, but the database has 6/,
       ],
       'hiding an error': [
@@ -334,6 +378,27 @@ describe('buildReport', () => {
         (app, month) => byHand(app, 'all', () => job(app, month)),
         TOO_BROAD,
       ],
+      // This goes wrong only if A and B take turns more than once.
+      'a flag in the database instead of the lock': [
+        async (app, month) => {
+          if (await app.db.get(`busy:${month}`)) return;
+          await app.db.set(`busy:${month}`, true);
+          await job(app, month).finally(() => app.db.set(`busy:${month}`, false));
+        },
+        /and B calls `buildReport\(app, 'may'\)`. The report is rendered twice/,
+      ],
+      'looking for a flag of its own instead of the report': [
+        (app, month) =>
+          byHand(app, month, async () => {
+            if (await app.db.get(`done:${month}`)) return;
+            await build(app, month).then(() => app.db.set(`done:${month}`, true));
+          }),
+        /May's report has been saved.*rendered twice/,
+      ],
+      "always building May's report": [
+        (app, month) => byHand(app, month, () => job(app, 'may')),
+        /'june'.*the right report hasn't been saved/,
+      ],
       'looking for the report only before the lock': [
         async (app, month) =>
           (await app.db.get(`report:${month}`)) || byHand(app, month, () => build(app, month)),
@@ -342,9 +407,8 @@ describe('buildReport', () => {
     },
   );
   test('requesting changes is wrong', async () => {
-    const { verdict } = await checks.checkReport({ decision: 'request changes', code: submitted });
-    assert.equal(verdict.result, 'failed');
-    assert.match(verdict.message, /needs no change/);
+    const { text } = await checks.checkReport({ decision: 'request changes', code: submitted });
+    assert.match(text, /^✗ Not yet. The submitted function needs no change/);
   });
 });
 
@@ -373,13 +437,30 @@ describe('reserve', () => {
     },
     {
       'the submitted function': [submitted(false), /without releasing `'tea'`, so B waits forever/],
-      'releasing before the early return': [submitted(true), /throws an error.*without releasing/],
+      'releasing before the early return': [
+        submitted(true),
+        /throws an error.*without releasing `'tea'`, so no later call can acquire it/,
+      ],
       'doing nothing': [nothing, /instead of `true` or `false`/],
       'always refusing': [async () => false, /although there is enough in stock/],
       'removing the lock': [job, /reserve 5 in total, but the stock ends at/],
       'one lock for everybody': [
         (app, key, n) => byHand(app, 'all', () => job(app, key, n)),
         TOO_BROAD,
+      ],
+      'ignoring the stock': [
+        (app, key, n) =>
+          byHand(app, key, async () => {
+            await app.db.set(`stock:${key}`, (await app.db.get(`stock:${key}`)) - n);
+            return true;
+          }),
+        /reserve 11 in total, which is more than the stock/,
+      ],
+      'refusing early without the lock, and giving up after a thousand attempts': [
+        async (app, key, n) =>
+          (await app.db.get(`stock:${key}`)) >= n &&
+          ((await polling(app, key, () => job(app, key, n), 1000)) ?? false),
+        /takes an hour. B returns `false`, although there is enough/,
       ],
       'refusing the last packet': [
         (app, key, n) =>
@@ -417,9 +498,19 @@ describe('reserve', () => {
 
   test('a right decision gets credit before the failing run, and a wrong one gets none', async () => {
     const review = (decision: string) => checks.checkStock({ decision, code: submitted(false) });
-    assert.match((await review('request changes')).text, /^Your decision is right.*\n✗ Not yet/s);
+    assert.match(
+      (await review('request changes')).text,
+      /^Your decision is right.*\n✗ Not yet. The shop has/s,
+    );
     assert.match((await review('approve')).text, /^✗ Not yet. You approved this function/);
     assert.match((await review('reject')).text, /^✗ Not yet. Your decision is `'reject'`, but/);
+  });
+
+  test('a repair passes with either decision, but an approval gets a reminder', async () => {
+    const code: Code<[string, number]> = (app, key, n) => byHand(app, key, () => job(app, key, n));
+    const review = async (decision: string) => (await checks.checkStock({ decision, code })).text;
+    assert.match(await review('request changes'), /^✓.*repaired the fault. The function meets/);
+    assert.match(await review('approve'), /^✓.*repaired the fault.*should not have been approved/);
   });
 });
 
@@ -442,6 +533,14 @@ describe('openTicket', () => {
       'the submitted function': opening((app, team) => byHand(app, team, () => count(app, team))),
       'both writes under the lock': (app, team, text) =>
         byHand(app, team, () => opening(count)(app, team, text)),
+      'reading its own write in a transaction': opening(({ locks, db }, team) =>
+        locks.withLock(team, () =>
+          db.transaction(async (tx) => {
+            await tx.set(`lastTicket:${team}`, (await tx.get(`lastTicket:${team}`)) + 1);
+            return tx.get(`lastTicket:${team}`);
+          }),
+        ),
+      ),
     },
     {
       'doing nothing': [nothing, /instead of a new number/],
@@ -449,6 +548,10 @@ describe('openTicket', () => {
       'one lock for everybody': [
         opening((app, team) => byHand(app, 'all', () => count(app, team))),
         TOO_BROAD,
+      ],
+      "using the counter's old value": [
+        opening(async (app, team) => (await byHand(app, team, () => count(app, team))) - 1),
+        /A returns 7 instead of a new number/,
       ],
       'a random number': [
         opening(async () => 8 + Math.floor(Math.random() * 1e9)),
@@ -502,7 +605,7 @@ describe('transfer', () => {
       'one lock for everybody': [locking(() => ['all']), TOO_BROAD],
       'both locks in the order of the arguments': [
         locking((...keys) => keys),
-        /the wait never ends/,
+        /A waits for `'bob'`, which B holds.*the wait never ends/,
       ],
       'one lock for each pair': [locking((...keys) => [keys.sort().join()]), WRONG_SUM],
       'ignoring the balance': [locking((...keys) => keys.sort(), move), /overdraw/],
@@ -510,6 +613,31 @@ describe('transfer', () => {
         async (app, ...args) =>
           (await canPay(app, ...args)) && locking((...keys) => keys.sort(), move)(app, ...args),
         /overdraw/,
+      ],
+      'giving up on the second lock after a thousand attempts': [
+        (app, ...args) => {
+          const [first, second] = [args[0], args[1]].sort();
+          const work = () => polling(app, second, () => job(app, ...args), 1000);
+          return app.locks.withLock(first, async () => (await work()) ?? false);
+        },
+        /takes an hour. B returns `false`, although the sender has enough/,
+      ],
+      'refusing to send the whole balance': [
+        locking(
+          (...keys) => keys.sort(),
+          async (app, from, to, n) =>
+            (await canPay(app, from, to, n + 1)) && move(app, from, to, n),
+        ),
+        /'bob', 'ann', 100.*although the sender has enough credit/,
+      ],
+      'returning nothing': [nothing, /instead of `true` or `false`/],
+      'swapping the sender and the receiver': [
+        (app, from, to, amount) => locking((...keys) => keys.sort())(app, to, from, amount),
+        /`credit:ann` should end at 90, but it is 110/,
+      ],
+      'only crediting the receiver': [
+        (app, _from, to, amount) => add(app.db, to, amount),
+        /changed by 10/,
       ],
       'locking the receiver': [locking((_, to) => [to]), WRONG_SUM],
       'one account after the other, without a transaction': [
