@@ -299,3 +299,12 @@ test("a server's line stops at its crash, together with its lease, and resumes a
   );
   assert.match(html, /line stops while the server is down/);
 });
+
+test("a timeline's text stays aligned when some times are longer than others", () => {
+  const rows = [0, 50, 10_001].map((atMs) => ({ atMs, who: 'A', says: 'waits' }));
+  assert.deepEqual(timeline({ rows }, '').text.split('\n'), [
+    '     0 s  A waits',
+    '  0.05 s  A waits',
+    '10.001 s  A waits',
+  ]);
+});

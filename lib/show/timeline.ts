@@ -49,11 +49,12 @@ export function timeline(
  */
 function textForm(picture: RunPicture): string {
   const hasTimes = showsTimes(picture);
+  const timeWidth = Math.max(5, ...picture.rows.map(({ atMs }) => seconds(atMs).length));
   const lines = picture.rows.map(({ atMs, who, says, aside, token, storage = {} }) => {
     const sentence = [who, says, aside].filter(Boolean).join(' ');
     const stored = Object.entries(storage).map(([key, value]) => `${heading(key)} ${value}`);
     return [
-      hasTimes ? `${seconds(atMs).padStart(5)}  ${sentence}` : sentence,
+      hasTimes ? `${seconds(atMs).padStart(timeWidth)}  ${sentence}` : sentence,
       token === undefined ? '' : `token ${token}`,
       stored.join(', '),
     ].map(printable);
