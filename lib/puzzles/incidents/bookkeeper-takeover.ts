@@ -88,7 +88,8 @@ function recovery({ fencesServer, dropsEntry }: Design, dead?: string): World<un
     invariants: {
       'no acknowledged entry is dropped': ({ copies, entry }) =>
         copies.length < 2 || entry !== 'dropped',
-      'B reaches a decision': ({ entry, misses }) => entry !== '' || misses < (dead ? 2 : 3),
+      // X has the entry, so B always decides if X replies.
+      'B reaches a decision': ({ entry, misses }) => !dead || entry !== '' || misses < 2,
     },
     sometimes: { 'the entry is acknowledged': ({ copies }) => copies.length === 2 },
     diagram: {

@@ -44,6 +44,7 @@ describe('aws-dns', () => {
       (plan, active) => plan < active,
       (plan, active) => plan !== active,
       (plan, active) => plan === active + 1,
+      (plan, active) => plan > active + 1,
       (plan, active) => plan !== active - 1,
       (plan, active) => plan > active && plan <= active + 2,
       (plan, active) => String(plan) > String(active),
