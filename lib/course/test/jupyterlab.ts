@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Browser } from 'playwright-core';
+import { freePort } from '../../real/servers/server';
 import { launchBrowser } from '../../test/needs';
 import { JupyterLabPage } from './jupyterlab-page';
 import { copyShippedCourse } from './scratch';
@@ -37,9 +38,11 @@ export class JupyterLab extends JupyterLabPage {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private startServer(): Promise<string> {
+  private async startServer(): Promise<string> {
     const settings = [
       '--no-browser',
+      // Jupyter chooses a port before it binds it, so two that start together could choose the same.
+      `--port=${await freePort()}`,
       '--expose-app-in-browser',
       `--ServerApp.root_dir=${this.folder}`,
     ];

@@ -1,6 +1,7 @@
 // What a learner types in a whole course.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { freePort } from '../../real/servers/server';
 import type { Directory } from './scratch';
 
 type Api = (path: string, request?: RequestInit) => Promise<string>;
@@ -11,7 +12,9 @@ export async function withJupyterLab(
   [script, ...args]: string[],
   use: (api: Api) => Promise<void>,
 ) {
-  const started = start(course, ['run', script, '--', ...args, '--no-browser']);
+  // Jupyter chooses a port before it binds it, so two that start together could choose the same.
+  const env = { ...course.env, JUPYTER_PORT: String(await freePort()) };
+  const started = start({ path: course.path, env }, ['run', script, '--', ...args, '--no-browser']);
   try {
     const [, origin, token] = await started.prints(/(http:\/\/127\.0\.0\.1:\d+)\S*token=(\w+)\s/);
     await untilListening(origin);
@@ -25,7 +28,7 @@ export async function withJupyterLab(
 }
 
 /** Runs npm in a process group of its own, as a terminal does. */
-export function start({ path, env }: Directory, args: string[]) {
+export function start({ path, env }: Pick<Directory, 'path' | 'env'>, args: string[]) {
   const npm = spawn('npm', args, { cwd: path, env, detached: true });
   const closed = once(npm, 'close');
   return {
