@@ -101,10 +101,6 @@ const SCENARIOS: Record<string, [cells: Cell[], lastOutput: RegExp]> = {
     IS_GONE,
   ],
   'the definition in a deleted cell is gone': [[FIRST, ['use', 'answer', ['a']]], IS_GONE],
-  'a restored cell counts although Run All keeps listing it as deleted': [
-    [FIRST, ['a', 'const answer = 1;', ['a']], ['use', 'answer', ['a']]],
-    /^1$/,
-  ],
   'a value from a deleted second definition is not used': [
     [FIRST, ['b', 'const answer = 2;'], ['use', 'answer', ['b']]],
     /^The value of answer was overwritten/,

@@ -125,7 +125,7 @@ describe('the stop button ends a cell and keeps all names', () => {
 
 test('a package that was loading when its cell was stopped is loaded anew', async () => {
   const file = JSON.stringify(resolve(__dirname, '../../kernel/test/slow-package.cjs'));
-  await kernel.runAndStop(`console.log('begun'); await import(${file})`);
+  await kernel.runAndStop(`await import(${file})`, 'begun');
   assert.equal((await kernel.run(`(await import(${file})).isLoaded`)).output, 'true');
 });
 

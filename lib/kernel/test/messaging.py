@@ -11,6 +11,8 @@ from start import LIB, start
 Message = dict[str, Any]
 
 manager, client, _ = start("tslab", str(LIB))
+# If the kernel was slow to start, the client has asked it more than once. This discards the extra replies.
+client.kernel_info(reply=True, timeout=60)
 
 
 def execute(code: str, **options: Any) -> tuple[Message, list[str]]:
@@ -20,13 +22,26 @@ def execute(code: str, **options: Any) -> tuple[Message, list[str]]:
     return reply["content"], [each["msg_type"] for each in published if each["msg_type"] != "status"]
 
 
-def run_all(*cells: str, clock_offset_hours: int = 0, stop_on_error: bool = True) -> list[Message]:
-    """Sends all cells before it reads the first reply."""
+def send_all(*cells: str, clock_offset_hours: int = 0, stop_on_error: bool = True) -> list[str]:
+    """Sends the cells without waiting for a reply, and returns the ids of their requests."""
     requests = [client.session.msg("execute_request", {"code": code, "stop_on_error": stop_on_error}) for code in cells]
     for request in requests:
         request["header"]["date"] += timedelta(hours=clock_offset_hours)
         client.shell_channel.send(request)
-    return [client.get_shell_msg(timeout=60)["content"] for _ in cells]
+    return [request["header"]["msg_id"] for request in requests]
+
+
+def replies_to(ids: list[str]) -> list[Message]:
+    return [client.get_shell_msg(timeout=60)["content"] for _ in ids]
+
+
+def stop_when_it_prints(request_id: str) -> None:
+    while True:
+        message = client.get_iopub_msg(timeout=60)
+        if message["msg_type"] == "stream" and message["parent_header"]["msg_id"] == request_id:
+            break
+    client.control_channel.send(client.session.msg("interrupt_request", {}))
+    client.get_control_msg(timeout=60)
 
 
 def send_comm_message(msg_type: str, content: Message) -> list[tuple[str, Message]]:
@@ -68,12 +83,16 @@ class Messaging(unittest.TestCase):
 
     def test_a_failure_aborts_the_queue_whatever_the_clients_clock_shows(self) -> None:
         for hours in (1, -1, 0):
-            failed, queued = run_all("throw 1", "2", clock_offset_hours=hours)
+            # The first cell fails only when it is stopped, so the second is certainly in the queue by then.
+            ids = send_all("console.log(1); await new Promise(() => {})", "2", clock_offset_hours=hours)
+            stop_when_it_prints(ids[0])
+            failed, queued = replies_to(ids)
             self.assertEqual(queued, {"status": "aborted", "execution_count": failed["execution_count"]})
-            self.assertEqual(run_all("3", clock_offset_hours=hours)[0]["status"], "ok")
+            self.assertEqual(replies_to(send_all("3", clock_offset_hours=hours))[0]["status"], "ok")
 
     def test_without_stop_on_error_the_queue_runs(self) -> None:
-        self.assertEqual([reply["status"] for reply in run_all("throw 1", "2", stop_on_error=False)], ["error", "ok"])
+        replies = replies_to(send_all("throw 1", "2", stop_on_error=False))
+        self.assertEqual([reply["status"] for reply in replies], ["error", "ok"])
 
     def test_buffers_are_not_signed(self) -> None:
         client.session.send(client.shell_channel.socket, "kernel_info_request", {}, buffers=[b"\x00\xff"])

@@ -1,4 +1,7 @@
 // Never finishes loading the first time.
 globalThis.loads = (globalThis.loads ?? 0) + 1;
-while (globalThis.loads === 1);
+if (globalThis.loads === 1) {
+  console.log('begun');
+  for (;;);
+}
 exports.isLoaded = true;
