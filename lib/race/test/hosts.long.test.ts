@@ -9,6 +9,7 @@ import { race, type RaceProgress } from '..';
 import { startKernel } from '../../kernel/test/kernel';
 import { launchBrowser, needsBrowser } from '../../test/needs';
 import { lostUpdate } from './counter';
+import { stopRealTime } from './real-time';
 
 const lib = resolve(__dirname, '../../..');
 
@@ -22,13 +23,16 @@ test('the entry loads nothing else of the course, and no driver', () => {
   );
 });
 
-test('a long search shows its progress', async () => {
-  let onProgress!: (progress: RaceProgress) => void;
-  const reported = new Promise((done) => (onProgress = done));
+test('a long search shows its progress', async (t) => {
+  const advanceMs = stopRealTime(t);
+  const reported: RaceProgress[] = [];
   let runs = 0;
-  const atEnd = { waits: () => ++runs < 3 || reported.then(() => true) };
-  await race({ ...lostUpdate, atEnd, onProgress });
-  assert.deepEqual(await reported, { orderings: 2, violations: 0, completeUpTo: 0 });
+  function isSlowOnce(): boolean {
+    if (++runs === 3) advanceMs(5_000);
+    return true;
+  }
+  await race({ ...lostUpdate, atEnd: { isSlowOnce }, onProgress: (each) => reported.push(each) });
+  assert.deepEqual(reported, [{ orderings: 2, violations: 0, completeUpTo: 0 }]);
 });
 
 describe('in a cell', () => {

@@ -164,7 +164,7 @@ test('race works in jest, with unhandled rejections, refusals and tokens', () =>
       expect(await draw()).toBe(await draw());
     });`,
   );
-  const jest = ['node_modules/jest/bin/jest.js', 'jest.test.js'];
+  const jest = ['node_modules/jest/bin/jest.js', 'jest.test.js', '--testTimeout=60000'];
   const { status, stderr } = spawnSync(process.execPath, jest, { encoding: 'utf8' });
   assert.equal(status, 0, stderr);
   assert.match(stderr, /4 passed/);

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { assertNoRace, onPostgres, race } from '..';
 import { type Database, startPostgres } from '../../real';
+import { stopRealTime } from './real-time';
 import { type Handles, read, RESET, SCHEMA, session, table, write } from './transaction';
 
 let server: Database;
@@ -455,7 +456,7 @@ test('the default search plays fewer runs than the first, in case the reset is s
   assert.ok(runs - 2 * ordinary < ordinary, `${runs} and ${ordinary}`);
 });
 
-test('an endless run, a gap or maxMs in the default search leaves the pass', async () => {
+test('an endless run, a gap or maxMs in the default search leaves the pass', async (t) => {
   const cases: [object, RegExp][] = [
     [{ ...ifLocked(spin), maxSteps: 3 }, /ended early\. It reached maxSteps/],
     [ifLocked(send('BEGIN', 'COMMIT')), /ended early\. pool\.query began a transaction/],
@@ -468,15 +469,17 @@ test('an endless run, a gap or maxMs in the default search leaves the pass', asy
     assert.equal((await race({ ...ifLocked(send()), ...options, slowCommits: 'all' })).ok, false);
   }
 
-  // The property hangs in the first run with a slow commit.
+  // The property hangs in the first run with a slow commit, and only then does the time run out.
+  const advanceMs = stopRealTime(t);
+  const maxMs = 1_000;
   const hanging = {
     ...sharing(),
     clients: { A: send(add), B: session(`${read(1)} FOR UPDATE SKIP LOCKED`) },
     atEnd: {
       hang: (_: unknown, { returned }: { returned: { B?: unknown } }) =>
-        returned.B !== '' || new Promise<boolean>(() => {}),
+        returned.B !== '' || new Promise<boolean>(() => advanceMs(maxMs)),
     },
-    maxMs: 1_500,
+    maxMs,
   };
   assert.match((await assertNoRace(hanging)).warnings.join(), /ended early\. It reached maxMs/);
 });
