@@ -25,8 +25,9 @@ export interface ServerOptions {
  * A watchdog in the background waits for file descriptor 3 to close. Only this Node process holds the
  * other end of that pipe, so the pipe closes when the process exits, even if it was killed. The
  * watchdog then resumes the program, because a frozen process can't handle a signal, and tells it to
- * end. A second later, it kills the program if necessary and removes the directory. It ignores
- * SIGTERM, which VS Code sends to all of a kernel's descendants.
+ * end. It waits for up to ten seconds, because a program may be slow to clean up on a busy machine,
+ * and then kills the program if necessary and removes the directory. It ignores SIGTERM, which
+ * VS Code sends to all of a kernel's descendants.
  *
  * `exec` replaces the shell with the program, so the shell's process id is also the program's.
  */
@@ -43,7 +44,7 @@ absolute_temporary_directory=$PWD
   cat <&3
   kill -s CONT "$program_pid"
   kill -s "$end_signal" "$program_pid"
-  sleep 1
+  for _ in 1 2 3 4 5 6 7 8 9 10; do sleep 1; kill -s 0 "$program_pid" || break; done
   kill -s KILL "$program_pid"
   rm -rf "$absolute_temporary_directory"
 ) >/dev/null 2>&1 &
