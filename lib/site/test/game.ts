@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { playScheduler } from '../../show/play-scheduler';
 import type { ListedLevel } from '../client/game/level';
 import { clickThrough, gamesOf, gamesOfLevel, levelsOf, PHONE, winPuzzleIn } from './puzzles';
-import { button, cellOf, run, type Site, type } from './site';
+import { button, cellOf, idle, run, type Site, type } from './site';
 
 /** A learner's model, whose letters and labels would break careless HTML. */
 const ODD_MODEL = `import { findTheRace } from '../lib';
@@ -193,7 +193,9 @@ export function testGameInFull(site: Site): void {
     await page.goto(site.url(lesson.address));
     const cell = cellOf(page, lesson.cellId!);
     await type(cell, ODD_MODEL);
-    await run(cell);
+    // The cell may already be running because of the edit, and its button would then stop it.
+    await page.keyboard.press('Shift+Enter');
+    await idle(cell);
     const board = cell.locator('iframe').contentFrame();
     await board.getByRole('button', { name: 'x <i>tries</i> it’s x' }).waitFor();
     await winPuzzleIn(cell.locator('iframe'));
