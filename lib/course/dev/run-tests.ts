@@ -22,7 +22,7 @@ const TEST_FILE = [
   process.execPath,
   '--test',
   '--test-reporter=./lib/dist/course/dev/test-reporter.js',
-  '--test-timeout=1200000', // This limit applies to a whole file.
+  '--test-timeout=3600000', // This limit applies to a whole file, and the slowest takes minutes.
 ];
 
 /** A name for the report, and the program with its arguments. */
