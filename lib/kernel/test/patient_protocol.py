@@ -5,7 +5,7 @@ from typing import Any
 from unittest.mock import patch
 
 import protocol
-from jupyter_kernel_test.msgspec_v5 import validate_message
+from jupyter_kernel_test.msgspec_v5 import validate_message  # type: ignore[import-untyped]
 
 PATIENCE_SECONDS = 60
 
