@@ -133,10 +133,8 @@ describe('on a server', () => {
     assert.doesNotMatch(verdict.message, /simulated/);
   });
 
-  test('a query that never ends is stopped', async () => {
-    const { verdict } = await checkStoresToRepair(
-      'WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n FROM r) SELECT max(n) FROM r',
-    );
+  test('a query that takes too long is stopped', async () => {
+    const { verdict } = await checkStoresToRepair('SELECT pg_sleep(6)');
     assert.match(verdict.message, /still running after 3 seconds/);
   });
 });
