@@ -46,7 +46,7 @@ for entry in entries:
         unavailable.append(str(file))
         continue
     if file.exists() and file.read_bytes() == text.encode():
-        print(f"Nothing was changed, because {file} is already {state}.")
+        print(f"{file} was not changed, because it is already {state}.")
         continue
     if file.exists():
         keep_copy(file)

@@ -92,7 +92,7 @@ test('a course that was made', async (t) => {
     clone.run(PYTHON, RESET, '1-b');
     assert.equal(clone.read(EXERCISE), made.read(EXERCISE));
     assert.equal(clone.cells(LESSON).answer, 'mine');
-    assert.match(clone.run(PYTHON, RESET, '1'), /^Nothing was changed, because exercises\/1-b/);
+    assert.match(clone.run(PYTHON, RESET, '1'), /^exercises\/1-b\S* was not changed/);
   });
 
   await t.test('is reset even if damaged notebooks were committed', () => {
