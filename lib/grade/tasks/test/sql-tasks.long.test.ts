@@ -66,6 +66,8 @@ function testDrawings(): void {
       ],
     );
     assert.match((await checkFencedRead(update)).text, /^A reads no balance/m);
+    const [, repeated] = await drawingOf(checkFencedRead(`${update} RETURNING balance`));
+    assert.equal(repeated, 'B reads 100 | token 2 | balance 100, fence 2');
   });
 
   test("the drawing of a release distinguishes the request's token from the stored one", async () => {
