@@ -506,6 +506,21 @@ describe('reserve', () => {
     assert.match((await review('reject')).text, /^✗ Not yet. Your decision is `'reject'`, but/);
   });
 
+  test('only one case makes a client poll a thousand times, because that is slow', async () => {
+    const longWaits = new Set<string>();
+    const code: Code<[string, number]> = (app, key, n) => {
+      let polls = 0;
+      const tryAcquire = (name: string) => {
+        if (++polls === 1_000) longWaits.add(`${key} ${n}`);
+        return app.locks.tryAcquire(name);
+      };
+      return polling({ ...app, locks: { ...app.locks, tryAcquire } }, key, () => job(app, key, n));
+    };
+    const { verdict } = await checks.checkStock({ decision: 'request changes', code });
+    assert.equal(verdict.result, 'passed', verdict.message);
+    assert.equal(longWaits.size, 1, [...longWaits].join());
+  });
+
   test('a repair passes with either decision, but an approval gets a reminder', async () => {
     const code: Code<[string, number]> = (app, key, n) => byHand(app, key, () => job(app, key, n));
     const review = async (decision: string) => (await checks.checkStock({ decision, code })).text;
