@@ -1,8 +1,8 @@
 // Sets up whatever is missing, then runs the command it's given; the scripts in package.json call it.
 // Each tool here does nothing when there's nothing to do, so running it again mends what was interrupted.
 import { spawn, spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, realpathSync, rmSync } from 'node:fs';
-import { delimiter, join, resolve } from 'node:path';
+import { existsSync, realpathSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 
 const bin = resolve('.venv', process.platform === 'win32' ? 'Scripts' : 'bin');
@@ -17,15 +17,20 @@ check();
 const { handOver } = await import('./commands/command.mjs');
 const { commandFor } = await import('./commands/table.mjs');
 const { compile, EVERYTHING, LIBRARY, linkTsc } = await import('./setup/compiler.mjs');
+const { HOW_TO_FREE_SPACE, isDiskFull } = await import('./setup/disk.mjs');
+const { courseEnvironment, ignoreOtherPythons } = await import('./setup/environment.mjs');
 const { writeKernelspecs } = await import('./setup/kernelspecs.mjs');
 const { acquireLock } = await import('./setup/lock.mjs');
-const { findPython, PYTHON_TO_INSTALL } = await import('./setup/python.mjs');
+const { clearVenv, findPython, hasLabModules, PYTHON_TO_INSTALL } =
+  await import('./setup/python.mjs');
 const sharing = await import('./setup/shared.mjs');
-const { isInstalled, isWritable, PACKAGES, SHARED_RELEASE } =
+const { isInstalled, isWritable, markInstalled, PACKAGES, reportsFullDisk, SHARED_RELEASE } =
   await import('./update/installation.mjs');
 const { keepOriginal } = await import('./update/original.mjs');
 
-const { argv, needs, needsTools, skipsTests } = commandFor(process.argv.slice(2));
+ignoreOtherPythons();
+let ranOutOfSpace = false;
+const { argv, needs, needsTools, opensJupyterLab, skipsTests } = commandFor(process.argv.slice(2));
 const needsPython = needs === 'jupyter';
 const shared = sharing.findSharedInstallation();
 // Any user may run a command in the shared installation itself, for example to grade a class.
@@ -33,11 +38,16 @@ const isReadOnly = existsSync(SHARED_RELEASE) && !shared && !isWritable('.');
 if (!isReadOnly && needs !== 'nothing') {
   if (!isWritable('.'))
     stop("This folder can't be written: clone the course into one of your own.");
-  await (shared ? useShared() : setUp());
+  try {
+    await (shared ? useShared() : setUp());
+  } catch (error) {
+    stopIfDiskIsFull(error.message);
+    throw error;
+  }
 }
 
 process.off('SIGINT', interrupt);
-handOver(argv[0], argv.slice(1), { env: environment() });
+handOver(argv[0], argv.slice(1), { env: courseEnvironment(shared) });
 
 function check() {
   // Some packages need `require()` of ES modules.
@@ -67,8 +77,8 @@ function useShared() {
 
 async function setUp() {
   sharing.removeLinks();
-  const problem = needsPython && !hasPython() && findPython().problem;
-  if (problem)
+  const { program, problem } = needsPython && !hasPython() ? findPython() : {};
+  if (problem && (opensJupyterLab || !program))
     stop(`The course can't be set up, because ${problem}. Install ${PYTHON_TO_INSTALL}.`);
 
   const release = await acquireLock('.lease-lab/set-up', () => {
@@ -80,7 +90,15 @@ async function setUp() {
   const steps = await Promise.allSettled([setUpNode(), needsPython && setUpPython()]);
   release();
   const failures = steps.flatMap(({ reason }) => reason?.message ?? []);
-  if (failures.length > 0) stop(`${failures.join('\n')}\nFix the problem, and try again.`);
+  if (failures.length === 0) return;
+  stopIfDiskIsFull(failures.join('\n'));
+  stop(`${failures.join('\n')}\nFix the problem, and try again.`);
+}
+
+function stopIfDiskIsFull(message) {
+  if (ranOutOfSpace || reportsFullDisk(message) || isDiskFull()) {
+    stop(`The disk is full, so the course can't be set up. To continue, ${HOW_TO_FREE_SPACE}.`);
+  }
 }
 
 async function setUpNode() {
@@ -115,7 +133,8 @@ async function setUpPython() {
   const requirements = PACKAGES.python.list;
   if (!hasPython()) {
     console.error('Installing JupyterLab …');
-    await run(findPython().program, ['-m', 'venv', '--clear', '.venv']);
+    clearVenv();
+    await run(findPython().program, ['-m', 'venv', '.venv']);
     await installUv(requirements, run);
   }
   if (!isInstalled(PACKAGES.python)) {
@@ -123,12 +142,13 @@ async function setUpPython() {
     rmSync(PACKAGES.pythonTools.stamp, { force: true });
     // So that .venv/bin/jupyter still runs when the course has moved.
     const inPlace = ['--allow-existing', '--no-project', '--python', realpathSync(python)];
-    await run(uv, ['venv', '--quiet', '--relocatable', ...inPlace, '.venv']);
+    // The user's uv.toml may require another version of uv, and this step downloads nothing.
+    await run(uv, ['venv', '--quiet', '--no-config', '--relocatable', ...inPlace, '.venv']);
     await installPackages('sync', requirements, run);
     markInstalled(PACKAGES.python);
     // Python compiles a module at its first import. It may as well do so while npm is still busy.
     const warmUp = ['-c', 'import jupyterlab.labapp'];
-    if (!existsSync(PACKAGES.npm.stamp)) await run(python, warmUp, environment());
+    if (!existsSync(PACKAGES.npm.stamp)) await run(python, warmUp, courseEnvironment());
   }
   if (needsTools && !isInstalled(PACKAGES.pythonTools)) {
     await installPackages('add', PACKAGES.pythonTools.list, run);
@@ -138,37 +158,27 @@ async function setUpPython() {
 }
 
 function hasPython() {
-  return [python, uv].every((program) => spawnSync(program, ['--version']).status === 0);
+  const runs = [python, uv].every((program) => spawnSync(program, ['--version']).status === 0);
+  return runs && (!opensJupyterLab || hasLabModules(python));
 }
 
-function markInstalled({ list, stamp }) {
-  copyFileSync(list, stamp);
-}
-
-function environment() {
-  const jupyter = resolve(shared ? '.lease-lab/jupyter' : '.venv/jupyter');
-  return {
-    ...process.env,
-    PATH: [bin, process.env.PATH].join(delimiter),
-    PYTHONDONTWRITEBYTECODE: '', // some containers set it, and then Python starts a second later
-    JUPYTER_PATH: resolve('.venv/share/jupyter'),
-    // Apart from the learner's other Jupyter.
-    JUPYTER_CONFIG_DIR: jupyter,
-    JUPYTER_DATA_DIR: join(jupyter, 'data'),
-  };
-}
-
-async function run(command, args, variables, onErrorLine) {
+async function run(command, args, variables, onErrorLine = console.error) {
   const tool = spawn(command, args, {
-    stdio: ['inherit', 2, onErrorLine ? 'pipe' : 2],
+    stdio: ['inherit', 2, 'pipe'],
     env: { ...process.env, ...variables },
   });
-  if (onErrorLine) createInterface(tool.stderr).on('line', onErrorLine);
+  createInterface(tool.stderr).on('line', (line) => {
+    // An installer may free the space again before it exits, so only its output shows the cause.
+    ranOutOfSpace ||= reportsFullDisk(line);
+    if (!ranOutOfSpace) onErrorLine(line);
+  });
   const kill = () => tool.kill('SIGKILL'); // npm goes on after Ctrl-C, in the way of the next try
   process.on('exit', kill);
   const code = await new Promise((done) => tool.on('error', done).on('close', done));
   process.off('exit', kill);
-  if (code !== 0) throw new Error(`This failed: ${command} ${args.join(' ')}`);
+  if (code === 0) return;
+  stopIfDiskIsFull('');
+  throw new Error(`This failed: ${command} ${args.join(' ')}`);
 }
 
 function stop(message) {

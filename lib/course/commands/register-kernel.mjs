@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { join, resolve } from 'node:path';
 import { command, setUp } from './command.mjs';
+import { ignoreOtherPythons } from '../setup/environment.mjs';
 import { KERNEL_NAMES, registerKernels, unregisterKernels } from '../setup/kernelspecs.mjs';
 import { findSharedInstallation } from '../setup/shared.mjs';
 
@@ -15,6 +16,7 @@ await command({ help: HELP, options: { replace: 'boolean', remove: 'boolean' }, 
 
 /** @param {{ replace?: true, remove?: true }} values */
 function run(values) {
+  ignoreOtherPythons();
   if (!setUp()) process.exit(1);
   // A terminal in the course's JupyterLab inherits the course's own data directory.
   if (process.env.JUPYTER_DATA_DIR === resolve('.venv/jupyter/data')) {

@@ -59,8 +59,12 @@ async function install() {
   makeReadOnlyForOthers();
   // A server that is unavailable doesn't stop the installation, because only some lessons need it.
   const load = createRequire(import.meta.url);
-  const { PROGRAM_NAMES, preparePrograms } = load('../../dist/real/servers/programs.js');
+  const { downloadFailures, PROGRAM_NAMES, preparePrograms } = load(
+    '../../dist/real/servers/programs.js',
+  );
   for (const advice of await preparePrograms(PROGRAM_NAMES)) console.error(`Note: ${advice}`);
+  const [failure] = downloadFailures.values();
+  if (failure) console.error(`A download failed with this error: ${failure}.`);
   execFileSync(process.execPath, ['lib/dist/course/commands/site.js'], {
     stdio: ['ignore', 'ignore', 'inherit'],
   });

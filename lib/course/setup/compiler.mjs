@@ -16,21 +16,22 @@ export const TSC = 'node_modules/typescript/bin/tsc';
 
 /**
  * @typedef {object} Build
- * @property {string} config Its tsconfig.json.
+ * @property {string[]} args The compiler's arguments.
  * @property {string} stamp The file that lists the sources as they were at the last compilation.
  * @property {(path: string) => boolean} includes Whether a source file belongs to it.
  */
 
 /** @type {Build} Everything that a learner runs, without a type check. */
 export const LIBRARY = {
-  config: 'lib/course/setup/tsconfig.library.json',
+  args: ['-p', 'lib/course/setup/tsconfig.library.json'],
   stamp: 'lib/dist/library.stamp',
   includes: (path) => !/\.test\.ts$|\/test\/|^lib\/course\/dev\//.test(path),
 };
 
 /** @type {Build} The library, the tests and the maintainers' commands, with a type check. */
 export const EVERYTHING = {
-  config: 'tsconfig.json',
+  // The tests' reporter reads the source maps, so that a failure names a line of the source.
+  args: ['-p', 'tsconfig.json', '--sourceMap'],
   stamp: 'lib/dist/everything.stamp',
   includes: () => true,
 };
@@ -64,7 +65,7 @@ export async function compile(build, run) {
       utimesSync(stamp, 0, 0);
     }
     removeStaleOutput();
-    await run(process.execPath, [TSC, '-p', build.config]);
+    await run(process.execPath, [TSC, ...build.args]);
     for (const [stamp, sources] of stamps) writeFileSync(stamp, sources);
   }
   // A kernel's launcher calls the set-up if any file in lib is newer than this stamp.

@@ -1,17 +1,18 @@
 // Checks everything that the course needs. It installs nothing, so it also runs if the set-up fails.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { resolve } from 'node:path';
 import { command } from '../commands/command.mjs';
 import { findBrowser, HOW_TO_GET_A_BROWSER } from './browser.mjs';
 import { isCompiled, LIBRARY } from './compiler.mjs';
+import { HOW_TO_FREE_SPACE, isDiskFull } from './disk.mjs';
+import { ignoreOtherPythons } from './environment.mjs';
 import { KERNEL_NAMES, KERNELS } from './kernelspecs.mjs';
 import { findPython, PYTHON_TO_INSTALL } from './python.mjs';
 import { findSharedInstallation, warnIfOutdated } from './shared.mjs';
+import { loadServerModule, tryJupyterLab, tryKernel, tryServer } from './trials.mjs';
 import { readFile, STATE } from '../update/files.mjs';
 import { tryGit } from '../update/git.mjs';
-import { isInstalled, PACKAGES } from '../update/installation.mjs';
+import { isInstalled, otherPlatformOf, PACKAGES } from '../update/installation.mjs';
 import { findLineMerges } from '../update/line-merges.mjs';
 import { parseNotebook } from '../update/notebook.mjs';
 
@@ -22,7 +23,9 @@ import { parseNotebook } from '../update/notebook.mjs';
  * @property {boolean} stops whether it keeps the course from running
  * @property {string} found
  * @property {string} [mend] how to fix it
+ * @property {string[]} [blocks] the numbers of the notebooks that can't run until it is fixed
  */
+/** @typedef {{ number: string, kind: string, file: string, programs?: string[], simulatesRedisTime?: boolean }} Entry */
 
 const HELP = `npm run doctor             checks what the course needs, and says how to fix each fault
 npm run doctor -- --json   the same as JSON`;
@@ -30,25 +33,40 @@ npm run doctor -- --json   the same as JSON`;
 await command({
   help: HELP,
   options: { json: 'boolean' },
-  run({ json }) {
+  async run({ json }) {
+    ignoreOtherPythons();
     const shared = findSharedInstallation();
     const installed = shared ? sharedInstallation(shared) : installation();
-    const basics = [...tools(shared), updateState(), ...installed];
+    const basics = [...tools(shared), disk(), updateState(), ...installed];
+    // A shared library that is older than the notebooks still runs, but an outdated lib may not.
+    const isTried = basics.every(({ ok, name }) => ok || name === 'shared library');
     const checks = [
       ...basics,
+      ...(isTried ? await starts(shared) : []),
       lineMerges(),
       ...notebooks(),
-      ...(basics.every(({ ok }) => ok) ? optional(shared) : []),
+      ...(isTried ? await optional(shared) : []),
     ];
     const ok = !checks.some(({ stops }) => stops);
     process.exitCode = ok ? 0 : 1;
     if (json) return console.log(JSON.stringify({ ok, checks }, null, 2));
     for (const check of checks) console.log(lineFor(check));
-    console.log(
-      ok ? '\nThe course can run.' : "\nThe course can't run yet. Fix the faults, from the top.",
-    );
+    console.log(`\n${conclusion(checks, isTried)}`);
   },
 });
+
+/** @param {Finding[]} checks @param {boolean} isTried */
+function conclusion(checks, isTried) {
+  if (checks.some(({ stops }) => stops)) {
+    return "The course can't run yet. Fix the faults, from the top.";
+  }
+  if (!isTried) {
+    return "JupyterLab and the kernel weren't tried, because lib has to be compiled first. Run npm start, and then run this command again.";
+  }
+  const blocked = checks.flatMap(({ blocks = [] }) => blocks);
+  if (blocked.length === 0) return 'The course can run.';
+  return `JupyterLab and the kernel work, but ${namesOf(blocked)} can't run yet. The notes above say why.`;
+}
 
 /** @param {string} installed the directory of the installation */
 function tools(installed = '.') {
@@ -58,6 +76,10 @@ function tools(installed = '.') {
     finding('Node', node, 'install 20.19, 22.12 or newer from https://nodejs.org'),
     finding('Python', version, `install ${PYTHON_TO_INSTALL}`, problem),
   ];
+}
+
+function disk() {
+  return finding('disk', !isDiskFull() && 'has free space', HOW_TO_FREE_SPACE, 'full');
 }
 
 function updateState() {
@@ -74,9 +96,14 @@ function lineMerges() {
   return { ...finding('merges', found, fix, fault), stops: false };
 }
 
-/** The student can't repair any of this, so each fix is a request. @param {string} shared */
+/** A student can't repair a shared installation, so its fix is a request. @param {string} shared */
+function askAdministrator(shared) {
+  return `ask your teacher or the administrator to run "npm run update" and "npm run share" in ${shared}`;
+}
+
+/** @param {string} shared */
 function sharedInstallation(shared) {
-  const ask = `ask your teacher or the administrator to run "npm run update" and "npm run share" in ${shared}`;
+  const ask = askAdministrator(shared);
   const loads = outputOf(
     process.execPath,
     '-p',
@@ -103,45 +130,93 @@ function installation() {
     ...finding('compiled lib', false, 'npm start, which compiles it', 'older than its sources'),
     stops: !library,
   };
+  const platform = otherPlatformOf(PACKAGES.npm);
+  const forOtherNode = platform && `installed for ${platform}, which isn't this Node's platform`;
   return [
-    finding('npm packages', hasPackages && 'as the lock file says', 'npm start'),
+    finding('npm packages', hasPackages && 'as the lock file says', 'npm start', forOtherNode),
     isOutdated
       ? outdated
       : finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules')),
-    finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv')),
+    finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv/bin')),
     finding('kernel', hasKernels && KERNEL_NAMES.join(', '), 'npm start'),
   ];
 }
 
 function notebooks() {
-  /** @type {{ number: string, kind: string, file: string }[]} */
-  const entries = JSON.parse(readFileSync('lib/manifest.json', 'utf8')).notebooks;
   return ['lesson', 'exercise'].map((kind) => {
-    const damaged = entries
-      .filter((entry) => entry.kind === kind && !parseNotebook(readFile(entry.file)))
-      .map(({ number }) => number)
-      .join(' ');
+    const blocks = numbersOf(
+      (entry) => entry.kind === kind && !parseNotebook(readFile(entry.file)),
+    );
+    const damaged = blocks.join(' ');
     const [fix, fault] = [`npm run reset -- ${damaged}`, `missing or damaged: ${damaged}`];
-    return { ...finding(`${kind}s`, !damaged && 'all readable', fix, fault), stops: false };
+    return { ...finding(`${kind}s`, !damaged && 'all readable', fix, fault), stops: false, blocks };
   });
 }
 
 /** @param {string} [shared] */
-function optional(shared) {
-  const load = createRequire(resolve(shared ?? '.', 'lib/dist/index.js'));
-  const { INSTALLED_BY_DEFAULT, PROGRAM_NAMES, locateProgram, howToGet } = load(
-    './real/servers/programs.js',
+async function starts(shared) {
+  const [lab, kernel] = await Promise.all([tryJupyterLab(shared), tryKernel(shared)]);
+  const fix = (/** @type {string} */ directories) =>
+    shared ? askAdministrator(shared) : `rm -rf ${directories} && npm start`;
+  return [
+    finding('JupyterLab', !lab && 'starts', fix('.venv/bin'), `doesn't start: ${lab}`),
+    finding('first cell', !kernel && 'runs', fix('.venv/bin node_modules'), `fails: ${kernel}`),
+  ];
+}
+
+/** @param {string} [shared] */
+async function optional(shared) {
+  const { PROGRAM_NAMES } = loadServerModule('programs', shared);
+  const servers = await Promise.all(
+    PROGRAM_NAMES.map((/** @type {string} */ name) => server(name, shared)),
   );
-  const servers = PROGRAM_NAMES.map((/** @type {string} */ name) => {
-    const fix =
-      INSTALLED_BY_DEFAULT.includes(name) && !shared
-        ? 'npm run offline, or wait until a lesson needs it'
-        : howToGet(name);
-    return finding(name, locateProgram(name)?.path, fix, 'not installed');
-  });
   const advice = `only npm test needs one: ${HOW_TO_GET_A_BROWSER}`;
   const browser = finding('browser', findBrowser() && 'found', advice, 'not installed');
   return [...servers, browser].map((each) => ({ ...each, stops: false }));
+}
+
+/** @param {string} name @param {string} [shared] @returns {Promise<Finding>} */
+async function server(name, shared) {
+  const { howToGet, locateProgram, whyRedisIsTooOld } = loadServerModule('programs', shared);
+  const users = numbersOf(({ programs = [] }) => programs.includes(name));
+  const { path, source } = locateProgram(name) ?? {};
+  // Only the cells that need one of the other programs have a recorded result to fall back on.
+  if (name !== 'redis' && name !== 'postgres') {
+    const fault = `not installed, so some cells of ${namesOf(users)} show a recorded result`;
+    return finding(name, path, howToGet(name), fault);
+  }
+  const blocking = (/** @type {string} */ fault, /** @type {string} */ fix, blocks = users) => ({
+    ...finding(name, false, fix, `${fault}, so ${namesOf(blocks)} can't run`),
+    blocks,
+  });
+  if (!path) return blocking('not installed', howToGet(name));
+  const failure = await tryServer(name, shared);
+  if (failure) {
+    const reinstall = `${source === 'system' ? '' : 'rm -rf .venv/conda && '}npm run offline`;
+    const fix = shared ? askAdministrator(shared) : reinstall;
+    return blocking(`${path} doesn't start (${failure})`, fix);
+  }
+  // A shared installation may come from a release that lacks this function.
+  const tooOld = name === 'redis' && whyRedisIsTooOld?.();
+  const simulating = numbersOf(({ simulatesRedisTime = false }) => simulatesRedisTime);
+  return tooOld ? blocking(`${path} is too old`, tooOld, simulating) : finding(name, path, '');
+}
+
+/** Returns the numbers of the notebooks that match. @param {(entry: Entry) => boolean} matches */
+function numbersOf(matches) {
+  /** @type {Entry[]} */
+  const entries = JSON.parse(readFileSync('lib/manifest.json', 'utf8')).notebooks;
+  return entries.filter(matches).map(({ number }) => number);
+}
+
+/** Returns a phrase such as "lessons 05 and 14 and exercise 4". @param {string[]} numbers */
+function namesOf(numbers) {
+  const phrases = ['lesson', 'exercise'].flatMap((kind) => {
+    const own = numbersOf((entry) => entry.kind === kind && numbers.includes(entry.number)).sort();
+    const list = new Intl.ListFormat('en-GB').format(own);
+    return own.length === 0 ? [] : `${kind}${own.length > 1 ? 's' : ''} ${list}`;
+  });
+  return phrases.join(' and ');
 }
 
 /**

@@ -1,34 +1,63 @@
-// Finds a Python that can run JupyterLab, for the set-up and for `doctor`.
+// Finds a Python that can run JupyterLab, for the set-up and for `doctor`, and makes way for it in .venv.
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { delimiter } from 'node:path';
 
-/** This prints the version even if it then fails, as it does on Debian without python3-venv. */
-const PROBE = 'import sys; print(sys.version.split()[0]); import venv, ensurepip';
+/** A Python that was compiled without the system's libraries lacks these, and JupyterLab needs them. */
+const LAB_MODULES = ['ssl', 'sqlite3'];
+
+/** This prints the version, and then the name of each module that it could import. */
+const PROBE = [
+  'import sys; print(sys.version.split()[0])',
+  "import venv, ensurepip; print('venv')",
+  ...LAB_MODULES.map((name) => `import ${name}; print('${name}')`),
+].join('\n');
 
 /**
- * Returns the first suitable Python. If there is none, `problem` says what was found instead.
+ * Returns the first suitable Python. If there is none, `problem` says what was found instead, and
+ * `program` may be a Python that is good enough for the commands that don't open JupyterLab.
  *
  * @param {string[]} preferred The programs to try before those on the PATH.
  * @returns {{ program?: string, version?: string, problem?: string }}
  */
 export function findPython(...preferred) {
   let problem;
+  let withoutLab;
   for (const program of [...preferred, 'python3', 'python', ...versionedPythons()]) {
-    const { status, stdout } = spawnSync(program, ['-c', PROBE], { encoding: 'utf8' });
-    const version = /^\d+\.\d+\S*/m.exec(stdout ?? '')?.[0];
+    const stdout = spawnSync(program, ['-c', PROBE], { encoding: 'utf8' }).stdout ?? '';
+    const version = /^\d+\.\d+\S*/m.exec(stdout)?.[0];
     if (!version) continue;
     const isTooOld = compareVersions(version, '3.10') < 0;
-    if (!isTooOld && status === 0) return { program, version };
-    problem ??= `${program} is Python ${version}, which ${isTooOld ? 'is too old' : 'lacks venv'}`;
+    const missing = ['venv', ...LAB_MODULES].find((name) => !stdout.split('\n').includes(name));
+    if (!isTooOld && !missing) return { program, version };
+    const found = `${program} is Python ${version}, which ${isTooOld ? 'is too old' : `lacks the module ${missing}`}`;
+    problem ??= found;
+    if (!isTooOld && missing !== 'venv') withoutLab ??= { program, problem: found };
   }
-  return { problem: problem ?? 'there is no Python on the PATH' };
+  return withoutLab ?? { problem: problem ?? 'there is no Python on the PATH' };
+}
+
+/** Returns whether a Python has the standard modules that JupyterLab needs. @param {string} program */
+export function hasLabModules(program) {
+  return spawnSync(program, ['-c', `import ${LAB_MODULES.join(', ')}`]).status === 0;
+}
+
+/**
+ * Empties .venv for another Python. The downloaded servers and JupyterLab's settings stay, because
+ * they don't depend on Python.
+ *
+ * @returns {void}
+ */
+export function clearVenv() {
+  for (const name of existsSync('.venv') ? readdirSync('.venv') : []) {
+    if (!['conda', 'jupyter'].includes(name)) rmSync(`.venv/${name}`, { recursive: true });
+  }
 }
 
 export const PYTHON_TO_INSTALL =
   process.platform === 'darwin'
     ? 'Python 3.10 or newer, from https://www.python.org or with "brew install python"'
-    : 'Python 3.10 or newer with its venv module (Debian: apt install python3-venv)';
+    : 'Python 3.10 or newer with venv, ssl and sqlite3 (Debian: apt install python3-venv)';
 
 /**
  * Returns the names such as `python3.13` on the PATH, because a Mac's own `python3` is 3.9. The oldest

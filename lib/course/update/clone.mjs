@@ -30,7 +30,12 @@ export function releasesOfClone(source = upstream()) {
     if (ancestor === target) return;
     moveHead(head, ancestor === head ? target : commitMerge(head, target, base, theirs));
   };
-  return { base, theirs, record };
+  return { base, theirs, record, source: addressOf(source) };
+}
+
+/** Returns the URL that a source such as `origin#main` stands for. @param {string} source */
+function addressOf(source) {
+  return tryGit(['remote', 'get-url', '--', source.split('#')[0]]) ?? source;
 }
 
 /** Returns the current branch's upstream as `remote#branch`. */

@@ -52,7 +52,7 @@ export function releasesOfCopy(source) {
       writeFile(join(ORIGINAL, path), theirs.get(path));
     }
   };
-  return { base, theirs, record };
+  return { base, theirs, record, source };
 }
 
 /**

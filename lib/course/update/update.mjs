@@ -15,6 +15,7 @@ import { rememberSource, resolveSource, savedSource } from './source.mjs';
  * @typedef {object} Releases
  * @property {import('./files.mjs').Files} base The release that the learner started from.
  * @property {import('./files.mjs').Files} theirs The newer release.
+ * @property {string} source The URL or the path from which the newer release came.
  * @property {() => void} record Makes the newer release the base of the next update.
  */
 
@@ -75,7 +76,8 @@ function isSharedInstallation() {
 /** @param {string | undefined} named */
 function updateFrom(named) {
   const source = named ? resolveSource(named, process.env.INIT_CWD ?? '.') : savedSource();
-  const { base, theirs, record } = isClone() ? releasesOfClone(source) : releasesOfCopy(source);
+  const releases = isClone() ? releasesOfClone(source) : releasesOfCopy(source);
+  const { base, theirs, record } = releases;
   if (!theirs.has('lib/course/update/main.mjs')) {
     throw new Error(
       `${source ?? 'The remote'} has no Lease Lab course, or one that is too old to update from. Name another source.`,
@@ -90,9 +92,20 @@ function updateFrom(named) {
   // The repairs may have made all the changes already, in which case they have also made backups.
   console.log(
     changes.length === 0 && !existsSync(BACKUP)
-      ? 'The course is up to date.'
+      ? `The course is up to date.\n${describeSource(releases.source)}`
       : `The course is updated. ${isSharedInstallation() ? SHARE : RESTART}`,
   );
+}
+
+/**
+ * In a copy that was made from a template, the upstream is the learner's own repository, which never
+ * has anything newer.
+ *
+ * @param {string} source
+ */
+function describeSource(source) {
+  const withoutLogin = source.replace(/\/\/\S*@/, '//');
+  return `It was compared with ${withoutLogin}. If that is only your own copy, name the course's repository: npm run update -- URL`;
 }
 
 /**
