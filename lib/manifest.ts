@@ -19,6 +19,8 @@ export interface ManifestEntry {
   timeLimitSeconds: number;
   /** The programs that its cells and checks start, by their names in `npm run offline`. */
   programs?: string[];
+  /** It runs `race` on Redis, which needs a newer Redis than the other notebooks do. */
+  simulatesRedisTime?: boolean;
   /** The heading of the part of the course that begins here. */
   section?: string;
   /** An ordering that the pages draw beside the title. `!` marks a rejection, and `*` a lost update. */

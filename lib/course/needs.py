@@ -1,4 +1,4 @@
-"""Installs the servers that notebooks need, and finds the cells that lack an optional one."""
+"""Installs the servers that notebooks need, and finds the notebooks and cells that lack one."""
 
 import json
 import os
@@ -6,6 +6,9 @@ import subprocess
 from typing import Any
 
 from nbformat import NotebookNode
+
+# No cell has a recorded result for these programs, so a notebook that lists one can't run without it.
+REQUIRED_PROGRAMS = ["redis", "postgres"]
 
 # A cell that has one of these tags shows a recorded result if any of the tag's programs is missing.
 PROGRAMS_OF_TAG = {
@@ -26,6 +29,12 @@ def prepare_programs(entries: list[dict[str, Any]]) -> dict[str, str]:
     os.environ["LEASE_LAB_OFFLINE"] = "1"
     missing: dict[str, str] = json.loads(reply)["missing"]
     return missing
+
+
+def reason_not_to_run(entry: dict[str, Any], missing: dict[str, str]) -> str | None:
+    """Returns the advice for a missing program without which a manifest entry can't run at all."""
+    required = [program for program in entry.get("programs", []) if program in REQUIRED_PROGRAMS]
+    return next((missing[program] for program in required if program in missing), None)
 
 
 def reason_to_skip(cell: NotebookNode, missing: dict[str, str]) -> str | None:

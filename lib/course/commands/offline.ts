@@ -1,6 +1,7 @@
 // `npm run offline` downloads the servers and the maintainers' tools. By the time it runs, the
 // set-up has already installed the npm and Python packages.
 import {
+  downloadFailures,
   howToGet,
   INSTALLED_BY_DEFAULT,
   locateProgram,
@@ -8,6 +9,7 @@ import {
   preparePrograms,
   type Program,
   PROGRAM_NAMES,
+  whyRedisIsTooOld,
 } from '../../real/servers/programs';
 import { findSharedInstallation } from '../setup/shared.mjs';
 import { command, setUp } from './command.mjs';
@@ -32,6 +34,10 @@ async function download({ json }: { json?: true }, positionals: string[]): Promi
     if (advice) missing[program] = advice;
     if (json) continue;
     console.log(advice ? `✗ ${advice}` : `✓ ${program}: ${locateProgram(program)?.path}`);
+    const tooOld = program === 'redis' && whyRedisIsTooOld();
+    if (tooOld) console.log(`  ${tooOld}`);
+    const failure = (advice || tooOld) && downloadFailures.get(program);
+    if (failure) console.log(`  The download failed with this error: ${failure}.`);
   }
   if (positionals.length === 0 && !findSharedInstallation() && !setUp('--tools')) {
     missing.linters = "The maintainers' tools couldn't be installed. Only `npm test` needs them.";

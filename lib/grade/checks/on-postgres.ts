@@ -22,7 +22,7 @@ export async function withPostgres(
   } catch (cause) {
     if (cause instanceof UnreadableAnswer) throw cause;
     throw new SetupError(
-      `The check couldn't run because of a problem with its database, so your answer wasn't judged. ${cause}`,
+      `${cause instanceof Error ? cause.message : cause}\nThe check's database failed, so your answer wasn't judged.`,
       { cause },
     );
   }

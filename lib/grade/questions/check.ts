@@ -17,7 +17,7 @@ export const verdicts: Record<string, Verdict> = {};
 
 /** The course's own kernel doesn't run a cell that depends on outdated code, but plain tslab does. */
 const ON_PLAIN_TSLAB =
-  'On plain tslab, this verdict applies to the last version of your answer that ran without an error. If you have changed your answer since then, run its cell again, and fix any error first.';
+  'On plain tslab, this verdict applies to the last version of your answer that ran without an error. If you have changed your answer since then, run its cell again, and fix any error first. To use the course\'s own kernel instead, run "npm run register-kernel -- --replace".';
 
 /** Creates the function that notebooks import as `check`. */
 export function checkOf(questions: Question[]) {

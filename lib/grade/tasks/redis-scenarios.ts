@@ -3,7 +3,7 @@ import type { Redis } from 'ioredis';
 import type { RaceShared, RaceStep } from '../../race';
 import type { Verdict } from '../checks/question';
 import { judgeScenarios, type Scenario } from '../checks/search';
-import { startRedisForCheck } from './redis-server';
+import { endRedisForCheck, startRedisForCheck } from './redis-server';
 
 /** The key that another client has set, and the simulated time at which it should expire. */
 export interface Lease {
@@ -43,7 +43,7 @@ export async function judgeOnRedis<Shared extends RaceShared>(
   const scenarios = scenariosOn(server.url).map((each) => ({ ...each, findCause: findLostScript }));
   // A replay isn't compared with other runs, so an answer can use it to cache its script's SHA.
   scenarios[0].replay = '';
-  return judgeScenarios(scenarios, describePass).finally(server.end);
+  return judgeScenarios(scenarios, describePass).finally(() => endRedisForCheck(server));
 }
 
 function findLostScript(steps: RaceStep[]): string | undefined {

@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import { isWritable, SHARED_RELEASE } from '../../course/update/installation.mjs';
+import { isWritable, reportsFullDisk, SHARED_RELEASE } from '../../course/update/installation.mjs';
 import { LIBRARY_ROOT } from '../../root';
 import { readDownloadSettings } from './download-settings';
 import { hideCredentials } from './pip-settings.mjs';
@@ -29,13 +29,29 @@ const DOWNLOAD_FAILED = 3;
 export function installedFile(pkg: CondaPackage): string | undefined {
   if (!existsSync(VENV)) return undefined;
   const { spec, prefix, file } = installationOf(pkg);
-  const stamp = join(prefix, 'installed.txt');
-  const isStamped = existsSync(stamp) && readFileSync(stamp, 'utf8') === `${spec}\n${prefix}\n`;
-  return isStamped && existsSync(file) ? file : undefined;
+  return readStamp(prefix) === `${spec}\n${prefix}\n` && existsSync(file) ? file : undefined;
 }
 
-/** Returns whether the installer's Python exists. It doesn't when Lease Lab is another project's dependency. */
-export function hasInstaller(): boolean {
+/** Returns where the course was when the package was installed, if the course has moved since. */
+export function formerCourseOf(pkg: CondaPackage): string | undefined {
+  if (!existsSync(VENV)) return undefined;
+  const { prefix } = installationOf(pkg);
+  const [, former] = readStamp(prefix).split('\n');
+  return former && former !== prefix ? join(former, '../../..') : undefined;
+}
+
+/** Returns whether the library is part of a course, and not another project's dependency. */
+export function isInCourse(): boolean {
+  return existsSync(join(LIBRARY_ROOT, 'lib/course/setup/requirements.txt')) || hasInstaller();
+}
+
+/** Thrown if conda-forge didn't deliver a package. Its message says which settings to check. */
+export class DownloadError extends Error {}
+
+/** Thrown if the disk filled up during an installation. */
+export class DiskFullError extends Error {}
+
+function hasInstaller(): boolean {
   return existsSync(PYTHON);
 }
 
@@ -53,7 +69,8 @@ export function obstacleToInstalling(): string | undefined {
 /** Installs a package, or repairs it. Several processes may do so at once. */
 export async function install(pkg: CondaPackage): Promise<void> {
   const { spec, prefix, file } = installationOf(pkg);
-  const args = [INSTALLER, spec, prefix, file, join(VENV, 'conda/cache')];
+  // With -E, Python ignores a PYTHONPATH that the user's own Jupyter has passed on to the kernel.
+  const args = ['-E', INSTALLER, spec, prefix, file, join(VENV, 'conda/cache')];
   const { variables, advice, ...settings } = readDownloadSettings(PYTHON);
   const options = {
     env: { ...process.env, ...variables },
@@ -65,13 +82,21 @@ export async function install(pkg: CondaPackage): Promise<void> {
       const reason = error.killed
         ? `it took more than ${INSTALL_LIMIT_MINUTES} minutes`
         : stderr.trim().split('\n').at(-1) || 'the installer was interrupted';
+      if (reportsFullDisk(stderr)) return reject(new DiskFullError('the disk is full'));
       const isDownload = error.killed || error.code === DOWNLOAD_FAILED;
-      reject(new Error(hideCredentials(isDownload ? `${reason}; ${advice}` : reason)));
+      if (isDownload) return reject(new DownloadError(hideCredentials(`${reason}; ${advice}`)));
+      reject(new Error(hideCredentials(reason)));
     });
     // The settings may contain a password, and other users can see a process's arguments. If the
     // installer exits before it has read them, the callback above reports why.
     installer.stdin?.on('error', () => {}).end(JSON.stringify(settings));
   });
+}
+
+/** The stamp has the package's specification and its directory, each on a line. */
+function readStamp(prefix: string): string {
+  const stamp = join(prefix, 'installed.txt');
+  return existsSync(stamp) ? readFileSync(stamp, 'utf8') : '';
 }
 
 function installationOf(pkg: CondaPackage): { spec: string; prefix: string; file: string } {

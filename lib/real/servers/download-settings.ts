@@ -143,7 +143,7 @@ function readYaml(file: string, python: string): object {
   if (!input) return {};
   const toJson =
     'import json, sys, yaml; print(json.dumps(dict(yaml.safe_load(sys.stdin.buffer) or {})))';
-  const { status, stdout } = spawnSync(python, ['-c', toJson], { input, encoding: 'utf8' });
+  const { status, stdout } = spawnSync(python, ['-E', '-c', toJson], { input, encoding: 'utf8' });
   // The parser's own message isn't passed on, because it quotes a line that may contain a password.
   if (status !== 0) throw new Error(`${file} isn't valid YAML`);
   return JSON.parse(stdout);

@@ -39,13 +39,15 @@ def main() -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if args.file.exists() and stamp.exists() and stamp.read_bytes() == wanted:
             return  # Another process installed it while we waited.
-        # The stamp is removed first and written last, so an interrupted installation never looks complete.
-        stamp.unlink(missing_ok=True)
-        shutil.rmtree(args.prefix, ignore_errors=True)
         with tempfile.TemporaryDirectory() as private:
             trust(settings["certificates"], Path(private))
             channel, client = connect(settings, Path(private))
-            asyncio.run(fetch(args.spec, args.prefix, args.cache, channel, client))
+            # This fails without a network, so it comes before a moved course's programs are removed.
+            records = asyncio.run(solve(args.spec, args.cache, channel, client))
+            # The stamp is removed first and written last, so an interrupted installation never looks complete.
+            stamp.unlink(missing_ok=True)
+            shutil.rmtree(args.prefix, ignore_errors=True)
+            asyncio.run(link(records, args.prefix, args.cache, client))
         if not args.file.exists():
             raise FileNotFoundError(f"{args.spec} has no {args.file.name}")
         stamp.write_bytes(wanted)
@@ -91,14 +93,21 @@ def find_login(mirror: str) -> tuple[str, str] | None:
     return (unquote(url.username), unquote(url.password or "")) if url.username else get_netrc_auth(mirror)
 
 
-async def fetch(spec: str, prefix: Path, cache: Path, channel: str, client: "rattler.Client | None") -> None:
-    records = await rattler.solve(
+async def solve(
+    spec: str, cache: Path, channel: str, client: "rattler.Client | None"
+) -> "list[rattler.RepoDataRecord]":
+    return await rattler.solve(
         [channel],
         [spec],
         gateway=rattler.Gateway(cache_dir=cache / "repodata", client=client),
         virtual_packages=rattler.VirtualPackage.detect(),
         channel_relations="disabled",
     )
+
+
+async def link(
+    records: "list[rattler.RepoDataRecord]", prefix: Path, cache: Path, client: "rattler.Client | None"
+) -> None:
     await rattler.install(
         records,
         prefix,

@@ -1,12 +1,16 @@
 // Finds the servers' programs. conda-forge's build is installed when it is first needed, and the
 // system's program is the fallback.
+import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import {
   type CondaPackage,
-  hasInstaller,
+  DiskFullError,
+  DownloadError,
+  formerCourseOf,
   install,
   installedFile,
+  isInCourse,
   obstacleToInstalling,
 } from './conda';
 
@@ -39,13 +43,18 @@ interface ProgramSources {
 const IS_MAC = process.platform === 'darwin';
 const NEEDS_LINUX = "use Linux if you want to run it, because the course can't use it on macOS";
 
+/** `race` can't simulate time on an older Redis. */
+const MIN_REDIS_VERSION = '7.2';
+
 const PROGRAMS: Record<Program, ProgramSources> = {
   redis: {
     title: 'Redis',
-    // The lessons use DELEX, which was added in Redis 8.4.
+    // Lesson 09 mentions DELEX, which was added in Redis 8.4.
     conda: { name: 'redis-server', versions: '>=8.4,<9', file: 'bin/redis-server' },
     systemPaths: () => onPath('redis-server'),
-    advice: IS_MAC ? withBrew('redis') : withApt('redis-server'),
+    advice: IS_MAC
+      ? withBrew('redis')
+      : `put \`redis-server\` ${MIN_REDIS_VERSION} or newer on the PATH (Debian 12's is too old)`,
   },
   postgres: {
     title: 'PostgreSQL',
@@ -116,7 +125,10 @@ export function isObtainable(program: Program): boolean {
 }
 
 /** The current attempt to install each program, with its reason for failing. Concurrent starts share it. */
-const attempts = new Map<Program, Promise<string | undefined>>();
+const attempts = new Map<Program, Promise<Error | undefined>>();
+
+/** Why each download failed, and which settings to check. This is too long for an error in a notebook. */
+export const downloadFailures = new Map<Program, string>();
 
 /** Returns the path of a program, installing it if necessary. If that fails, the error says how to get it. */
 export async function requireProgram(program: Program): Promise<string> {
@@ -125,6 +137,7 @@ export async function requireProgram(program: Program): Promise<string> {
   const found = locateProgram(program);
   // If the system's program is used, the failure is remembered, so later starts don't retry the download.
   if (found?.source !== 'system') attempts.delete(program);
+  if (failure instanceof DownloadError) downloadFailures.set(program, failure.message);
   if (!found) throw new Error(howToGet(program, failure));
   return found.path;
 }
@@ -152,20 +165,49 @@ export function locateProgram(program: Program): ProgramLocation | undefined {
   return { path: program === 'postgres' ? realpathSync(path) : resolve(path), source: 'system' };
 }
 
-/** Returns a sentence that says what to do about a missing program. */
-export function howToGet(program: Program, failure?: string): string {
-  const { title, conda, isOnDemand, advice } = PROGRAMS[program];
-  const problem = failure ? `couldn't be installed (${failure})` : 'is missing';
-  const command = isOnDemand ? `npm run offline -- ${program}` : 'npm run offline';
-  const download =
-    conda && hasInstaller() ? `run \`${command}\` in the course while you're online, or ` : '';
-  return `${title} ${problem}: ${download}${advice}.`;
+/** Returns a sentence that says why a program is missing, and what to do. */
+export function howToGet(program: Program, failure?: Error): string {
+  const { title, conda } = PROGRAMS[program];
+  if (failure instanceof DiskFullError) {
+    return `The disk is full, so ${title} couldn't be installed: free some space, and try again.`;
+  }
+  const former = conda && formerCourseOf(conda);
+  if (former) {
+    return `The course has moved, so ${title} has to be installed again: ${downloadAdvice(program)}, or move the course back to ${former}.`;
+  }
+  if (failure instanceof DownloadError) {
+    return `${title} couldn't be downloaded from conda-forge: ${remedies(program)}.`;
+  }
+  const problem = failure ? `couldn't be installed (${failure.message})` : 'is missing';
+  return `${title} ${problem}: ${remedies(program)}.`;
 }
 
-async function tryToInstall({ title, conda }: ProgramSources): Promise<string | undefined> {
+/** Returns a sentence that says what to do if the system's Redis is too old for `race`. */
+export function whyRedisIsTooOld(): string | undefined {
+  const found = locateProgram('redis');
+  if (found?.source !== 'system') return undefined;
+  const { stdout } = spawnSync(found.path, ['--version'], { encoding: 'utf8' });
+  const version = /\bv=(\S+)/.exec(stdout ?? '')?.[1];
+  if (!version || version.localeCompare(MIN_REDIS_VERSION, 'en', { numeric: true }) >= 0) {
+    return undefined;
+  }
+  return `Redis ${version} is too old to simulate time: ${remedies('redis')}.`;
+}
+
+function remedies(program: Program): string {
+  const { conda, advice } = PROGRAMS[program];
+  return conda && isInCourse() ? `${downloadAdvice(program)}, or ${advice}` : advice;
+}
+
+function downloadAdvice(program: Program): string {
+  const command = `npm run offline${PROGRAMS[program].isOnDemand ? ` -- ${program}` : ''}`;
+  return `run \`${command}\` in the course while you're online`;
+}
+
+async function tryToInstall({ title, conda }: ProgramSources): Promise<Error | undefined> {
   if (!conda || installedFile(conda)) return undefined;
   const obstacle = obstacleToInstalling();
-  if (obstacle) return obstacle;
+  if (obstacle) return new Error(obstacle);
   reportProgress(`Installing ${title} from conda-forge …`);
   try {
     await install(conda);
@@ -173,7 +215,7 @@ async function tryToInstall({ title, conda }: ProgramSources): Promise<string | 
     return undefined;
   } catch (error) {
     reportProgress(`The installation failed. Looking for the system's ${title} …`);
-    return (error as Error).message;
+    return error as Error;
   }
 }
 
