@@ -18,9 +18,10 @@ from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError, DeadKernelError
 
 from exercise import exercise_of, without_marks
-from needs import prepare_programs, reason_to_skip
+from needs import prepare_programs, reason_not_to_run, reason_to_skip
 from notebooks import committed, find, is_unedited, keep_copy, read_notebook, stamped, text_of, write
 from progress import drop_progress
+from shipped import record_shipped
 
 UNREADABLE = (OSError, ValueError, nbformat.ValidationError)
 
@@ -41,11 +42,15 @@ async def main() -> int:
     read = committed if args.check and not args.lessons else saved
     missing = prepare_programs(entries)
     skipped = []
+    written = []
     two_at_a_time = asyncio.Semaphore(2)
 
     async def make(entry: dict) -> str:
         file = source_of(entry)
         reasons = []
+        if args.check and (obstacle := reason_not_to_run(entry, missing)):
+            skipped.append(f"- skipped {file}: {obstacle}\n")
+            return "-"
         async with two_at_a_time:
             started = time.monotonic()
             try:
@@ -54,6 +59,7 @@ async def main() -> int:
                 texts = await fresh(entry, notebook, missing, with_exercise=not args.lessons)
                 if not args.check:
                     save(texts, file, original)
+                    written.extend(texts)
                 faults = [difference(path, read(path) or "", text) for path, text in texts.items() if args.check]
                 reasons = [reason for cell in notebook.cells if (reason := reason_to_skip(cell, missing))]
                 skipped.extend(f"- skipped cells of {file}: {reason}\n" for reason in dict.fromkeys(reasons))
@@ -65,6 +71,8 @@ async def main() -> int:
             return mark
 
     results = await asyncio.gather(*map(make, entries))
+    if written:
+        record_shipped(written)
     print(*skipped, f"{results.count('✓')} passed, {results.count('✗')} failed, {results.count('-')} skipped", sep="")
     return 1 if "✗" in results else 0
 

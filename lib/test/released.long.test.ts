@@ -2,23 +2,25 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { test } from 'node:test';
+import { describe, test } from 'node:test';
 import { needsOfNotebook } from './needs';
-import { unpackRelease } from './release';
+import { needsHistory, unpackRelease } from './release';
 
-const release = unpackRelease(['notebooks', 'data'], ['lib', 'node_modules']);
+describe('the lessons of the first release', needsHistory, () => {
+  const release = unpackRelease(['notebooks', 'data'], ['lib', 'node_modules']);
 
-for (const name of readdirSync(join(release, 'notebooks'))) {
-  const file = join(release, 'notebooks', name);
-  const needs = needsOfNotebook(`notebooks/${name}`);
-  test(`the released ${name} runs on today's library, to the same results`, needs, () => {
-    const before = resultsIn(file);
-    assert.notDeepEqual(before.flat(), [], 'There is nothing to compare.');
-    const run = spawnSync('jupyter', ['execute', '--inplace', file], { encoding: 'utf8' });
-    assert.equal(run.status, 0, run.stderr);
-    assert.deepEqual(resultsIn(file), before);
-  });
-}
+  for (const name of readdirSync(join(release, 'notebooks'))) {
+    const file = join(release, 'notebooks', name);
+    const needs = needsOfNotebook(`notebooks/${name}`);
+    test(`the released ${name} runs on today's library, to the same results`, needs, () => {
+      const before = resultsIn(file);
+      assert.notDeepEqual(before.flat(), [], 'There is nothing to compare.');
+      const run = spawnSync('jupyter', ['execute', '--inplace', file], { encoding: 'utf8' });
+      assert.equal(run.status, 0, run.stderr);
+      assert.deepEqual(resultsIn(file), before);
+    });
+  }
+});
 
 /** Returns the facts in each result of a notebook. Pictures and wording may improve. */
 function resultsIn(file: string): string[][] {

@@ -6,14 +6,9 @@ import path from 'node:path';
 import test from 'node:test';
 import { EXERCISES } from '../../grade/runner/cells';
 import { withScratch } from '../../grade/runner/scratch';
-import {
-  committed,
-  directoryWith,
-  exercise1,
-  runGrade,
-  zipOf,
-} from '../../grade/runner/test/fixtures';
+import { directoryWith, exercise1, runGrade, zipOf } from '../../grade/runner/test/fixtures';
 import { LIBRARY_ROOT } from '../../root';
+import { shipped } from '../../test/shipped';
 
 const [FIRST, SECOND] = EXERCISES;
 // `exercise1()` answers only question 1.5, which is worth 2 of the exercise's 10 points.
@@ -21,7 +16,7 @@ const [FIRST, SECOND] = EXERCISES;
 test("--gradebook turns a hub's home directories into one row for each user", (t) => {
   const clones = ['ann', 'bo'].map((name) => `home/jupyter-${name}/lease-lab`);
   const blanks = clones.flatMap((clone) =>
-    EXERCISES.map(({ file }) => [`${clone}/${file}`, committed('HEAD', file)]),
+    EXERCISES.map(({ file }) => [`${clone}/${file}`, shipped(file)]),
   );
   const directory = directoryWith(t, {
     ...Object.fromEntries(blanks),
@@ -61,7 +56,7 @@ test(
       [`home/${course}/lib/manifest.json`]: '',
     });
     const directory = directoryWith(t, {
-      ...courseAt('ann/lease-lab', committed('HEAD', FIRST.file)),
+      ...courseAt('ann/lease-lab', shipped(FIRST.file)),
       ...courseAt('ann/old lease-lab', exercise1()),
       ...courseAt('bo/autumn/locks', exercise1()),
       [`home/bo/autumn/locks/${SECOND.file}`]: '{',
@@ -92,7 +87,7 @@ test(
 test('--gradescope counts only the exercises that were set, and quotes the written answer', (t) => {
   const directory = directoryWith(t, {
     'a.ipynb': exercise1(),
-    'b.ipynb': committed('HEAD', SECOND.file).replace('Your two sentences go here.', '<i>Mine.'),
+    'b.ipynb': shipped(SECOND.file).replace('Your two sentences go here.', '<i>Mine.'),
   });
   const resultOf = (...args: string[]) => {
     const { stdout, status } = runGrade(directory, ['--gradescope', '.', ...args]);
@@ -111,8 +106,8 @@ test("--gradescope tells the student why their submission can't be graded", (t) 
     [{ 'a.pdf': '' }, /a.pdf was left out \(not a notebook\)/, 2],
     [{ 'a.ipynb': '{' }, /a.ipynb can't be graded: it isn't a whole notebook/, 1],
     [{ 'a.zip': zipOf({}).subarray(0, 9) }, /a.zip can't be graded: it is damaged/, 1],
-    [{ 'a.ipynb': committed('HEAD', FIRST.solution!) }, /it is the course's solution/, 1],
-    [{ 'a.ipynb': committed('HEAD', SECOND.file) }, /left out \(it is exercise 2\)/, 1],
+    [{ 'a.ipynb': shipped(FIRST.solution!) }, /it is the course's solution/, 1],
+    [{ 'a.ipynb': shipped(SECOND.file) }, /left out \(it is exercise 2\)/, 1],
   ] as const) {
     const args = ['--gradescope', '--exercises=1', '.'];
     const { stdout, status } = runGrade(directoryWith(t, files), args);

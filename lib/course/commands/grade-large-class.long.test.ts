@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { EXERCISES } from '../../grade/runner/cells';
-import { committed, directoryWith, runGrade } from '../../grade/runner/test/fixtures';
+import { directoryWith, runGrade } from '../../grade/runner/test/fixtures';
+import { shipped } from '../../test/shipped';
 
 test('a class may be larger than the heap of its grader', (t) => {
-  const notebook = JSON.parse(committed('HEAD', EXERCISES[0].file));
+  const notebook = JSON.parse(shipped(EXERCISES[0].file));
   notebook.cells.push({ cell_type: 'markdown', source: 'x'.repeat(2_500_000) });
   const directory = directoryWith(t, { 'a.ipynb': JSON.stringify(notebook) });
   const env = { NODE_OPTIONS: '--max-old-space-size=40' };

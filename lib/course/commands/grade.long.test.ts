@@ -8,16 +8,16 @@ import test, { type TestContext } from 'node:test';
 import { EXERCISES } from '../../grade/runner/cells';
 import {
   COMMAND,
-  committed,
   directoryWith,
   exercise1,
   type Files,
-  FORMAT_2,
   notebookOf,
   runGrade,
   zipOf,
 } from '../../grade/runner/test/fixtures';
 import { LIBRARY_ROOT } from '../../root';
+import { FORMAT_2, needsHistory, released } from '../../test/release';
+import { shipped } from '../../test/shipped';
 
 /** A course without git history, solutions or installed servers. */
 function courseWith(t: TestContext, files: Files) {
@@ -64,35 +64,42 @@ test('--csv grades a zip', (t) => {
   assert.equal(status, 0);
 });
 
-test("a solution that gets points has a warning in its row, unless it's this course's own", (t) => {
-  const own = EXERCISES[0].solution!;
-  const solution = committed('HEAD', own);
-  const { course, command } = courseWith(t, {
-    [own]: solution,
-    'ann/solutions/1.ipynb': solution,
-    'bo/solutions/1.ipynb': committed(FORMAT_2, own),
-  });
-  const { rows, stderr } = runGrade(course, ['--json', 'solutions', own, 'ann/solutions', 'bo'], {
-    command,
-  });
-  const warning = "it has cells from the course's solution";
-  assert.deepEqual(
-    rows().map((row) => [row.points, row.warning]),
-    [
-      [10, undefined],
-      [10, undefined],
-      [10, warning],
-      [10, warning],
-    ],
-  );
-  assert.match(stderr, /solutions.*:\n {2}ann\/solutions\/1.ipynb\n {2}bo\/solutions\/1.ipynb\n\n/);
-  for (const args of [['--csv', 'bo'], ['bo']]) {
-    assert.ok(
-      runGrade(course, args, { command }).stdout.includes(`Warning: ${warning}`),
-      `${args}`,
+test(
+  "a solution that gets points has a warning in its row, unless it's this course's own",
+  needsHistory,
+  (t) => {
+    const own = EXERCISES[0].solution!;
+    const solution = shipped(own);
+    const { course, command } = courseWith(t, {
+      [own]: solution,
+      'ann/solutions/1.ipynb': solution,
+      'bo/solutions/1.ipynb': released(FORMAT_2, own),
+    });
+    const { rows, stderr } = runGrade(course, ['--json', 'solutions', own, 'ann/solutions', 'bo'], {
+      command,
+    });
+    const warning = "it has cells from the course's solution";
+    assert.deepEqual(
+      rows().map((row) => [row.points, row.warning]),
+      [
+        [10, undefined],
+        [10, undefined],
+        [10, warning],
+        [10, warning],
+      ],
     );
-  }
-});
+    assert.match(
+      stderr,
+      /solutions.*:\n {2}ann\/solutions\/1.ipynb\n {2}bo\/solutions\/1.ipynb\n\n/,
+    );
+    for (const args of [['--csv', 'bo'], ['bo']]) {
+      assert.ok(
+        runGrade(course, args, { command }).stdout.includes(`Warning: ${warning}`),
+        `${args}`,
+      );
+    }
+  },
+);
 
 test('wrong usage exits with 2, and help with 0', (t) => {
   const empty = directoryWith(t, {});

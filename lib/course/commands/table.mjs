@@ -12,6 +12,7 @@
  * @property {'nothing' | 'library' | 'jupyter'} needs What has to be set up first. `library` is the
  *   npm packages and the compiled lib, and `jupyter` adds Python and JupyterLab. A command that needs
  *   `nothing` has to work even if the set-up is broken, so package.json calls it without run.mjs.
+ * @property {boolean} [opensJupyterLab] It needs a Python with every module that JupyterLab uses.
  * @property {boolean} [needsTools] It also needs the maintainers' tools and the compiled tests.
  * @property {boolean} [skipsTests] It needs only the tools, so a type error in lib doesn't stop it.
  */
@@ -27,7 +28,11 @@ export const COMMANDS = {
   // For learners
 
   /** Opens the course in JupyterLab. */
-  start: { argv: ['node', `${SOURCE}/commands/start.mjs`], needs: 'jupyter' },
+  start: {
+    argv: ['node', `${SOURCE}/commands/start.mjs`],
+    needs: 'jupyter',
+    opensJupyterLab: true,
+  },
   /** Grades saved notebooks. The flag stops V8's heap from growing with the size of a class. */
   grade: {
     argv: ['node', '--max-semi-space-size=1', `${COMPILED}/commands/grade.js`],

@@ -1,20 +1,33 @@
-// `npm test` runs the notebooks and the test files, two jobs at a time. It prints each job's report as
-// soon as the job ends, and the total result at the end.
+// `npm test` runs the notebooks and the test files as jobs, one for each core. It prints a line for
+// each job as it ends, the details of failures, and the totals.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { manifest } from '../../manifest';
+import clamp from 'lodash/clamp';
+import countBy from 'lodash/countBy';
+import { manifest, type ManifestEntry } from '../../manifest';
 import { preparePrograms } from '../../real/servers/programs';
+import { DATA_FILES, needsShipped, shipped, shippedCourse } from '../../test/shipped';
 import { command, type Values } from '../commands/command.mjs';
-import { closingLine, type Scope, selectTests, type Tally, tallyOf } from './test-plan';
+import {
+  closingLine,
+  detailsIn,
+  type Scope,
+  selectTests,
+  skipLine,
+  skipReasonsIn,
+  slowestFirst,
+  type Tally,
+  tallyOf,
+} from './test-plan';
 
 const HELP = `npm test                 tests whether the course works
 npm run test:unit        only what needs no Python, browser or server
 npm run test:all         also the style, the types and the long tests
 npm test -- WORD …       the test files, long or not, whose path contains one of the words
-npm test -- --no-skips   fails if a test is skipped because a program is missing`;
+npm test -- --no-skips   fails if a test is skipped, for example because a program is missing`;
 
 const OPTIONS = { unit: 'boolean', all: 'boolean', 'no-skips': 'boolean' } as const;
 
@@ -25,45 +38,79 @@ const TEST_FILE = [
   '--test-timeout=3600000', // This limit applies to a whole file, and the slowest takes minutes.
 ];
 
-/** A name for the report, and the program with its arguments. */
-type Job = [name: string, argv: string[]];
+/** A job can take a gigabyte of memory, and with more at once the slowest job decides the time anyway. */
+const MAX_JOBS_AT_ONCE = 8;
+
+interface Job {
+  name: string;
+  /** Returns the output, which ends with a closing line, and the exit code. */
+  run(): Promise<Ended>;
+}
+
+interface Ended {
+  output: string;
+  exitCode: number | null;
+}
 
 async function runTests(values: Values<typeof OPTIONS>, words: string[]): Promise<void> {
   const scope = values.unit ? 'unit' : values.all ? 'all' : 'default';
-  const waiting = jobs(scope, words);
+  const waiting = slowestFirst(jobs(scope, words));
   // The servers are installed first, so that no test is skipped or times out while it waits for one.
-  if (scope !== 'unit') for (const advice of await preparePrograms()) console.log(advice);
-
+  if (scope !== 'unit') await preparePrograms();
   // The test files share what is slow to build through this directory.
-  const fixtures = mkdtempSync(join(tmpdir(), 'lease-lab-fixtures-'));
+  const fixtures = (process.env.LEASE_LAB_FIXTURES = mkdtempSync(
+    join(tmpdir(), 'lease-lab-fixtures-'),
+  ));
+  process.on('exit', () => rmSync(fixtures, { recursive: true, force: true }));
+
+  const total = String(waiting.length);
   const sum: Tally = { passed: 0, failed: 0, skipped: 0 };
-  const faulty: string[] = [];
+  const failedJobs: string[] = [];
+  const skipReasons: string[] = [];
+  let ended = 0;
   async function work(): Promise<void> {
     for (let job = waiting.shift(); job; job = waiting.shift()) {
-      const tally = await run(job, fixtures);
+      const startedAtMs = Date.now();
+      const { output, exitCode } = await job.run();
+      const tally = tallyOf(output, exitCode);
       for (const key of ['passed', 'failed', 'skipped'] as const) sum[key] += tally[key];
-      if (tally.failed > 0 || (values['no-skips'] && tally.skipped > 0)) {
-        faulty.push(`✗ ${job[0]}: ${closingLine(tally)}`);
-      }
+      skipReasons.push(...skipReasonsIn(output));
+      const number = String(++ended).padStart(total.length);
+      console.log(`${number}/${total} ${describeJob(job, tally, Date.now() - startedAtMs)}`);
+      if (tally.failed === 0) continue;
+      failedJobs.push(job.name);
+      console.log(`\n${detailsIn(output).replace(/^(?=.)/gm, '    ')}\n`);
     }
   }
-  await Promise.all([work(), work()]);
-  rmSync(fixtures, { recursive: true });
-  if (values['no-skips'] && sum.skipped > 0) {
-    console.log('With --no-skips, a skipped test fails the run.');
+  await Promise.all(
+    Array.from({ length: clamp(availableParallelism(), 2, MAX_JOBS_AT_ONCE) }, work),
+  );
+
+  const failsForSkips = values['no-skips'] && sum.skipped > 0;
+  console.log();
+  for (const [reason, count] of Object.entries(countBy(skipReasons))) {
+    console.log(`${count} skipped: ${reason}`);
   }
-  console.log([...faulty, closingLine(sum)].join('\n'));
-  process.exitCode = faulty.length > 0 ? 1 : 0;
+  if (failsForSkips) console.log('With --no-skips, a skipped test fails the run.');
+  for (const name of failedJobs) console.log(`✗ ${name}`);
+  console.log(closingLine(sum));
+  process.exitCode = failedJobs.length > 0 || failsForSkips ? 1 : 0;
+}
+
+function describeJob({ name }: Job, { failed, skipped }: Tally, elapsedMs: number): string {
+  const mark = failed > 0 ? '✗' : skipped > 0 ? '-' : '✓';
+  const facts = [failed && `${failed} failed`, skipped && `${skipped} skipped`].filter(Boolean);
+  return `${mark} ${name} (${[...facts, `${(elapsedMs / 1000).toFixed(1)} s`].join(', ')})`;
 }
 
 function jobs(scope: Scope, words: string[]): Job[] {
   const sources = readdirSync('lib', { recursive: true, encoding: 'utf8' })
     .map((file) => `lib/${file}`)
     .filter((file) => !file.startsWith('lib/dist/'));
-  const tests = selectTests(sources.toSorted(), scope, words).map((file): Job => [
-    file,
-    [...TEST_FILE, file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js')],
-  ]);
+  const tests = selectTests(sources.toSorted(), scope, words).map((file) => ({
+    name: file,
+    run: () => run([...TEST_FILE, file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js')]),
+  }));
   if (tests.length === 0) {
     const areElsewhere = selectTests(sources, 'all', words).length > 0;
     const hint = areElsewhere ? ` Try npm test -- ${words.join(' ')}` : '';
@@ -72,22 +119,46 @@ function jobs(scope: Scope, words: string[]): Job[] {
   if (scope === 'unit' || words.length > 0) return tests;
 
   // The optional lessons are a long test.
-  const core = manifest.filter(({ optional }) => !optional).map(({ number }) => number);
-  const make = ['python', 'lib/course/make.py', '--check', ...core];
-  const lint: Job = ['Style and types', [process.execPath, 'lib/dist/course/dev/lint.js']];
-  return [...(scope === 'all' ? [lint] : []), ['Core lessons and solutions', make], ...tests];
+  const notebooks = manifest
+    .filter(({ optional }) => !optional)
+    .map((entry) => ({ name: entry.solution ?? entry.file, run: () => checkNotebook(entry) }));
+  const lint = {
+    name: 'Style and types',
+    run: () => run([process.execPath, 'lib/dist/course/dev/lint.js']),
+  };
+  return [...(scope === 'all' ? [lint] : []), ...notebooks, ...tests];
 }
 
-async function run([name, [program, ...args]]: Job, fixtures: string): Promise<Tally> {
-  const startedAtMs = Date.now();
+/** Compares a shipped lesson, or a solution and its exercise, with a fresh run. */
+async function checkNotebook({ number, file, solution }: ManifestEntry): Promise<Ended> {
+  // That module looks for the servers when it is loaded, which has to be after their installation.
+  const { needsOfNotebook, needsToRun } = await import('../../test/needs');
+  const skip =
+    needsShipped(solution ? [file, solution] : [file]).skip ||
+    needsShipped(/monday|tuesday/i.test(shipped(file)) ? DATA_FILES : []).skip ||
+    needsToRun(file).skip;
+  if (skip) {
+    const closing = closingLine({ passed: 0, failed: 0, skipped: 1 });
+    return { output: `${skipLine(skip)}\n${closing}`, exitCode: 0 };
+  }
+  const make = ['python', 'lib/course/make.py', '--check', number];
+  // A download that has failed once isn't tried again for each notebook.
+  const { output, exitCode } = await run(make, shippedCourse(), { LEASE_LAB_OFFLINE: '1' });
+  const isPartial = tallyOf(output, exitCode).skipped > 0;
+  const reason = isPartial && needsOfNotebook(file).skip;
+  return { output: reason ? `${skipLine(reason)}\n${output}` : output, exitCode };
+}
+
+async function run([program, ...args]: string[], cwd = '.', variables = {}): Promise<Ended> {
   // With npm's INIT_CWD, a command that a test runs elsewhere would resolve its paths in this course.
-  const env = { ...process.env, INIT_CWD: undefined, LEASE_LAB_FIXTURES: fixtures };
-  const child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
-  let output = '';
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
+  const env = { ...process.env, INIT_CWD: undefined, ...variables };
+  const child = spawn(program, args, { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const texts = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr'] as const) {
+    child[name].setEncoding('utf8').on('data', (text: string) => (texts[name] += text));
+  }
   const [exitCode] = await once(child, 'close');
-  console.log(`${name} (${((Date.now() - startedAtMs) / 1000).toFixed(1)} s)\n${output}`);
-  return tallyOf(output, exitCode);
+  return { output: `${texts.stderr}\n${texts.stdout}`, exitCode };
 }
 
 void command({ help: HELP, options: OPTIONS, accepts: 'words', errorCode: 2, run: runTests });

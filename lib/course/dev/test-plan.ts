@@ -39,3 +39,49 @@ export function tallyOf(output: string, exitCode: number | null): Tally {
 export function closingLine({ passed, failed, skipped }: Tally): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`;
 }
+
+const SKIPPED = 'Skipped: ';
+
+/** Returns the line with which a job reports a skipped test, and which `skipReasonsIn` reads. */
+export const skipLine = (reason: string): string => SKIPPED + reason.replaceAll('\n', ' ');
+
+/** Returns the reason for each skipped test in a job's output. */
+export function skipReasonsIn(output: string): string[] {
+  const lines = output.split('\n').filter((line) => line.startsWith(SKIPPED));
+  return lines.map((line) => line.slice(SKIPPED.length));
+}
+
+/** Returns a job's output without its closing line and its skipped tests, which the summary reports. */
+export function detailsIn(output: string): string {
+  const isDetail = (line: string): boolean =>
+    !line.startsWith(SKIPPED) && !/^\d+ passed, \d+ failed/.test(line);
+  return output.split('\n').filter(isDetail).join('\n').trim();
+}
+
+/**
+ * Parts of the names of the jobs that take longest, with the slowest first. If one of them started
+ * last, the other cores would be idle until it ended.
+ */
+export const SLOWEST = [
+  'hub/test/hub.long',
+  'course/test/jupyterlab.long',
+  'course/test/earlier-releases.long',
+  'course/test/package.long',
+  'kernel/plain-tslab.long',
+  'solutions/4-',
+  'course/test/jupyterlab.test',
+  'kernel/kernel.test',
+  'runner/run/notebook.test',
+  'solutions/2-',
+  'solutions/3-',
+];
+
+/** Returns the jobs in the order in which they should start: the slowest first, and the unit tests last. */
+export function slowestFirst<Job extends { name: string }>(jobs: Job[]): Job[] {
+  const rank = ({ name }: Job): number => {
+    const index = SLOWEST.findIndex((part) => name.includes(part));
+    const kind = name.endsWith(LONG) ? 0 : name.endsWith('.unit.test.ts') ? 2 : 1;
+    return index >= 0 ? index : SLOWEST.length + kind;
+  };
+  return jobs.toSorted((one, other) => rank(one) - rank(other));
+}

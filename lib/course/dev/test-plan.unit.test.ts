@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { manifest } from '../../manifest';
-import { selectTests, tallyOf } from './test-plan';
+import { detailsIn, selectTests, skipReasonsIn, SLOWEST, slowestFirst, tallyOf } from './test-plan';
 
 test('a scope and words select the test files', () => {
   const [unit, usual, long] = ['sim/a.unit.test.ts', 'real/b.test.ts', 'sim/c.long.test.ts'];
@@ -43,7 +43,37 @@ test('a skipped test or suite is counted as skipped, never as passed', () => {
   const reporter = `--test-reporter=${require.resolve('./test-reporter')}`;
   const run = spawnSync(process.execPath, [reporter], { input, env: {}, encoding: 'utf8' });
   assert.deepEqual(tallyOf(run.stdout, run.status), { passed: 1, failed: 1, skipped: 2 });
-  assert.match(run.stdout, /needs a browser/);
+  assert.deepEqual(skipReasonsIn(run.stdout), ['needs a browser', '"e" gives no reason.']);
+});
+
+test("a failure is printed once, with a line of the source, and a pass isn't printed", () => {
+  const input = `const { describe, test } = require('node:test');
+    const { slowestFirst } = require(${JSON.stringify(require.resolve('./test-plan'))});
+    describe('suite', () => { test('passes', () => {}); test('fails', () => slowestFirst(0)) });`;
+  const reporter = `--test-reporter=${require.resolve('./test-reporter')}`;
+  const { stdout } = spawnSync(process.execPath, [reporter], { input, env: {}, encoding: 'utf8' });
+  const details = detailsIn(stdout);
+  assert.deepEqual(details.match(/^✗.*/gm), ['✗ fails']);
+  assert.doesNotMatch(details, /passes|lib\/dist|node:/);
+  const [, file, line] = /\((lib\/.*\.ts):(\d+)\)/.exec(details)!;
+  assert.match(readFileSync(file, 'utf8').split('\n')[Number(line) - 1], /jobs\.toSorted/);
+});
+
+test('the slowest jobs start first, and each of them exists', () => {
+  const names = ['a.unit.test.ts', 'b.test.ts', 'c.long.test.ts', SLOWEST[1], SLOWEST[0]];
+  const started = slowestFirst(names.map((name) => ({ name })));
+  assert.deepEqual(
+    started.map(({ name }) => name),
+    names.toReversed(),
+  );
+  const files = [
+    ...readdirSync('lib', { recursive: true, encoding: 'utf8' }),
+    ...manifest.map(({ file, solution = file }) => solution),
+  ];
+  assert.deepEqual(
+    SLOWEST.filter((part) => !files.some((file) => file.includes(part))),
+    [],
+  );
 });
 
 test('npm test never downloads kube-apiserver, because only optional lessons need it', () => {

@@ -132,13 +132,13 @@ describe('the set-up', () => {
 
   test('uses the pip that comes with Python if the user has none', async (t) => {
     // As on Debian without python3-pip, only a virtual environment can import pip.
-    const files = {
-      'no-pip/sitecustomize.py':
-        "import sys\nif sys.prefix == sys.base_prefix: sys.modules['pip'] = None",
-    };
     const PIP_INDEX_URL = `https://${company.mirror}/simple`;
-    const course = courseWith(t, files, { PIP_INDEX_URL, PIP_CERT: company.authority });
-    course.env.PYTHONPATH = course.at('../no-pip').path;
+    const course = courseWith(t, {}, { PIP_INDEX_URL, PIP_CERT: company.authority });
+    const home = course.at('..');
+    home.env = course.env;
+    const userSite = home.run('python3', '-m', 'site', '--user-site').trim();
+    new Directory(userSite).write({ 'usercustomize.py': "import sys; sys.modules['pip'] = None" });
+    assert.notEqual(home.attempt('python3', '-m', 'pip', '--version').status, 0);
     await assertSetsUp(course);
     course.at('..').run('moved/.venv/bin/python', '-m', 'pip', '--version');
     assert.ok(company.served.includes(WHEEL));
@@ -162,6 +162,22 @@ describe('the set-up', () => {
     const course = courseWith(t, {}, { HTTPS_PROXY, PIP_CERT: company.authority });
     assert.match(await assertSetsUp(course), /so pip is downloading them/);
     assert.ok(company.served.includes(WHEEL));
+  });
+
+  test("keeps the servers of a replaced Python, and isn't stopped by uv.toml's version", async (t) => {
+    const course = courseWith(
+      t,
+      { '.config/uv/uv.toml': 'required-version = "==0.0.1"' },
+      { HTTPS_PROXY: `http://${LOGIN}@${company.proxy}`, PIP_CERT: company.authority },
+    );
+    const files = ['conda/redis-server/installed.txt', 'jupyter/settings', 'lib/python3.1/old.py'];
+    course.write(Object.fromEntries(files.map((file) => [`.venv/${file}`, ''])));
+    await assertSetsUp(course);
+    const moved = course.at('../moved');
+    assert.deepEqual(
+      files.map((file) => moved.has(`.venv/${file}`)),
+      [true, true, false],
+    );
   });
 
   test("uses .npmrc's mirror and certificate", async (t) => {

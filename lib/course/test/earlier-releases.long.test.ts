@@ -7,6 +7,7 @@ import { manifest } from '../../manifest';
 import { NBGITPULLER } from './nbgitpuller';
 import { Directory } from './scratch';
 import { scores, withJupyterLab } from './terminal';
+import { needsHistory, RELEASES } from '../../test/release';
 
 const exercises = manifest.filter(({ kind }) => kind === 'exercise');
 const UPDATE = 'node lib/course/update/main.mjs';
@@ -36,37 +37,48 @@ function assertFullMarks(output: string) {
   for (const score of scores(output)) assert.match(score, /^([1-9]\d*)\/\1$/);
 }
 
-test('a clone of ff20d2e is updated by its own `npm run update`, and keeps its marks and its kernel', (t) => {
-  const mine = cloneReleaseWithAnswers(t, 'ff20d2e');
-  const course = mine.at('../course');
-  mine.env.JUPYTER_DATA_DIR = mine.at('../own-jupyter').path;
-  mine.npm('register-kernel');
-  // JUPYTER_PATH comes before the kernels in .venv, so this runs the one that the release registered.
-  const runOnRegisteredKernel = (file: string) =>
-    mine.run(
-      'env',
-      `JUPYTER_PATH=${mine.env.JUPYTER_DATA_DIR}`,
-      '.venv/bin/jupyter',
-      'execute',
-      file,
-    );
-  assert.match(mine.npm('update'), /The course is updated/);
+test(
+  'a clone of 0.2.0 is updated by its own `npm run update`, and keeps its marks and its kernel',
+  needsHistory,
+  (t) => {
+    const mine = cloneReleaseWithAnswers(t, RELEASES['0.2.0']);
+    const course = mine.at('../course');
+    mine.env.JUPYTER_DATA_DIR = mine.at('../own-jupyter').path;
+    // The release borrows today's packages. After the update, the set-up replaces them for real.
+    mine.copyPackages('node_modules', '.venv');
+    mine.sh(`cp package-lock.json node_modules/.installed-lock.json
+    cp lib/course/requirements.txt .venv/installed-requirements.txt`);
+    mine.npm('register-kernel');
+    // JUPYTER_PATH comes before the kernels in .venv, so this runs the one that the release registered.
+    const runOnRegisteredKernel = (file: string) =>
+      mine.run(
+        'env',
+        `JUPYTER_PATH=${mine.env.JUPYTER_DATA_DIR}`,
+        '.venv/bin/jupyter',
+        'execute',
+        file,
+      );
+    assert.match(mine.npm('update'), /The course is updated/);
 
-  assert.equal(mine.sh('git rev-parse HEAD'), course.sh('git rev-parse HEAD'));
-  assert.equal(mine.sh('git status --short'), exercises.map(({ file }) => ` M ${file}\n`).join(''));
-  assert.deepEqual([...mine.keptIn('exercises'), ...mine.keptIn('notebooks')], []);
-  for (const { file } of exercises) {
-    const [updated, shipped] = [mine, course].map((each) => parseNotebook(each.read(file)));
-    assert.deepEqual(updated.metadata, shipped.metadata, file);
-  }
-  assert.match(mine.attempt('npm', 'run', 'doctor').stdout, /older than its sources/);
-  assertFullMarks(mine.npm('grade', '--json'));
-  for (const file of ['notebooks/00-start-here.ipynb', exercises[0].file])
-    runOnRegisteredKernel(file);
-  assert.match(mine.npm('doctor'), /The course can run/);
-  // This second run uses the updater that the first one brought in.
-  assert.equal(mine.npm('update'), 'The course is up to date.\n');
-});
+    assert.equal(mine.sh('git rev-parse HEAD'), course.sh('git rev-parse HEAD'));
+    assert.equal(
+      mine.sh('git status --short'),
+      exercises.map(({ file }) => ` M ${file}\n`).join(''),
+    );
+    assert.deepEqual([...mine.keptIn('exercises'), ...mine.keptIn('notebooks')], []);
+    for (const { file } of exercises) {
+      const [updated, shipped] = [mine, course].map((each) => parseNotebook(each.read(file)));
+      assert.deepEqual(updated.metadata, shipped.metadata, file);
+    }
+    assert.match(mine.attempt('npm', 'run', 'doctor').stdout, /older than its sources/);
+    assertFullMarks(mine.npm('grade', '--json'));
+    for (const file of ['notebooks/00-start-here.ipynb', exercises[0].file])
+      runOnRegisteredKernel(file);
+    assert.match(mine.npm('doctor'), /^ok +first cell +runs$/m);
+    // This second run uses the updater that the first one brought in.
+    assert.match(mine.npm('update'), /^The course is up to date\.\n/);
+  },
+);
 
 const ways = {
   'that has no update command': FIRST_UPDATE,
@@ -77,8 +89,8 @@ const ways = {
 /** Grading takes longer than updating, so ways that lead to the same notebooks share one grade. */
 const withFullMarks = new Set<string>();
 for (const [way, commands] of Object.entries(ways)) {
-  test(`a clone of 11eaa0b ${way} keeps full marks`, (t) => {
-    const mine = cloneReleaseWithAnswers(t, '11eaa0b');
+  test(`a clone of 0.1.0 ${way} keeps full marks`, needsHistory, (t) => {
+    const mine = cloneReleaseWithAnswers(t, RELEASES['0.1.0']);
     mine.sh(commands);
     assert.equal(
       mine.sh('git diff --name-only @{upstream}'),
@@ -93,28 +105,32 @@ for (const [way, commands] of Object.entries(ways)) {
   });
 }
 
-test('a clone of 3f904b6 keeps its notebooks, and legacy grades and opens them', async (t) => {
-  const mine = cloneReleaseWithAnswers(t, '3f904b6');
-  const solved = exercises.map(({ file }) => mine.read(file));
-  assert.match(mine.sh(FIRST_UPDATE), /npm run legacy -- grade exercises\/1-/);
-  assert.equal(mine.sh('git status --short'), '');
-  const kept = mine.keptIn('exercises');
-  assert.deepEqual(
-    kept.map((file) => mine.read(file)),
-    solved,
-  );
-  assertFullMarks(mine.npm('legacy', 'grade', '--json'));
+test(
+  'a clone of the prototype keeps its notebooks, and legacy grades and opens them',
+  needsHistory,
+  async (t) => {
+    const mine = cloneReleaseWithAnswers(t, RELEASES['The prototype']);
+    const solved = exercises.map(({ file }) => mine.read(file));
+    assert.match(mine.sh(FIRST_UPDATE), /npm run legacy -- grade exercises\/1-/);
+    assert.equal(mine.sh('git status --short'), '');
+    const kept = mine.keptIn('exercises');
+    assert.deepEqual(
+      kept.map((file) => mine.read(file)),
+      solved,
+    );
+    assertFullMarks(mine.npm('legacy', 'grade', '--json'));
 
-  await withJupyterLab(mine, ['legacy', 'start', kept[0]], async (api) => {
-    const [path] = /exercises\/yours-[^"]+/.exec(await api('contents/exercises'))!;
-    const model = JSON.parse(await api(`contents/${path}`));
-    model.content.cells[0].source = 'Saved in the first release';
-    await api(`contents/${path}`, { method: 'PUT', body: JSON.stringify(model) });
-  });
-  assert.equal(mine.cells(kept[0])['ex1-title'], 'Saved in the first release');
-});
+    await withJupyterLab(mine, ['legacy', 'start', kept[0]], async (api) => {
+      const [path] = /exercises\/yours-[^"]+/.exec(await api('contents/exercises'))!;
+      const model = JSON.parse(await api(`contents/${path}`));
+      model.content.cells[0].source = 'Saved in the first release';
+      await api(`contents/${path}`, { method: 'PUT', body: JSON.stringify(model) });
+    });
+    assert.equal(mine.cells(kept[0])['ex1-title'], 'Saved in the first release');
+  },
+);
 
-test('without history, legacy takes the first release from a repository', (t) => {
+test('without history, legacy takes the first release from a repository', needsHistory, (t) => {
   const zip = Directory.scratch(t).copy('lib/course', 'package.json');
   assert.match(zip.npm('legacy', '--from', resolve('.'), 'explore', '--help'), /--sample K/);
 });

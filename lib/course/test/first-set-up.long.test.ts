@@ -176,11 +176,12 @@ test("offline's installation of the tools doesn't type-check a learner's experim
 });
 
 /** A course on a Mac whose PATH has only these Pythons, given with their versions. */
-function macWith(t: TestContext, pythons: Record<string, string>) {
+function macWith(t: TestContext, pythons: Record<string, string>, command = 'true') {
   const course = bareCourse(t).copy('lib/manifest.json');
   const real = course.run('sh', '-c', 'command -v python3').trim();
-  for (const [name, version] of Object.entries(pythons)) {
-    const pretend = `import sys; sys.version = '${version}'; sys.version_info = (${version.replaceAll('.', ',')})`;
+  for (const [name, description] of Object.entries(pythons)) {
+    const [version, missing = 'nothing'] = description.split(' without ');
+    const pretend = `import sys; sys.version = '${version}'; sys.modules['${missing}'] = None`;
     course.write({
       [`bin/${name}`]: `#!/bin/sh\n[ "$1" = -c ] || exit 1\nPATH='${course.env.PATH}' exec ${real} -c "${pretend}\n$2"`,
     });
@@ -194,7 +195,7 @@ function macWith(t: TestContext, pythons: Record<string, string>) {
   const attempt = (...args: string[]) =>
     course.attempt(process.execPath, '--require', './mac.cjs', ...args);
   return {
-    setUp: attempt(SET_UP[0], 'true').stderr,
+    setUp: attempt(SET_UP[0], command).stderr,
     doctor: attempt(resolve('lib/course/setup/doctor.mjs')).stdout,
   };
 }
@@ -215,4 +216,56 @@ test('without a suitable Python, both name the version that they found and what 
     assert.match(said, /python3 is Python 3\.9\.6[^]*3\.10 or newer.*brew install python/);
     assert.doesNotMatch(said, /Debian|apt/);
   }
+});
+
+for (const module of ['sqlite3', 'ssl']) {
+  test(`a Python without ${module} is passed over, and only JupyterLab refuses it`, (t) => {
+    const python3 = `3.12.1 without ${module}`;
+    const refusal = new RegExp(`python3 is Python 3.12.1, which lacks the module ${module}`);
+    for (const said of Object.values(macWith(t, { python3 }, 'start'))) assert.match(said, refusal);
+    assert.match(macWith(t, { python3 }, 'grade').setUp, /This failed: python3 -m venv/);
+    const withAnother = macWith(t, { python3, 'python3.13': '3.13.2' }, 'start');
+    assert.match(withAnother.setUp, /This failed: python3\.13 -m venv/);
+  });
+}
+
+test('packages that were installed for another platform are reported, and installed again', (t) => {
+  const course = bareCourse(t).copy('lib/manifest.json');
+  const asOtherNode = (...args: string[]) => course.attempt('node', '-r', './arch.cjs', ...args);
+  course.write({ 'arch.cjs': "Object.defineProperty(process, 'arch', { value: 'other' });" });
+  asOtherNode(...SET_UP);
+  const { stdout } = course.attempt('node', resolve('lib/course/setup/doctor.mjs'));
+  assert.match(stdout, /^FAULT +npm packages +installed for \w+-other, /m);
+  for (const _ of [1, 2]) course.run('node', ...SET_UP);
+  assert.equal(course.read('installs'), 'ci --workspaces=false\n'.repeat(2));
+});
+
+for (const output of ['npm error code ENOSPC', 'OSError: [Errno 122] Disk quota exceeded']) {
+  test(`after "${output}", the set-up blames the disk and not the proxy`, (t) => {
+    const course = bareCourse(t);
+    course.write({ 'node_modules/.bin/npm': `#!/bin/sh\necho '${output}' >&2; exit 1` });
+    const { status, stderr } = course.attempt('node', ...SET_UP);
+    assert.match(stderr, /^Installing the npm packages …\nThe disk is full, [^\n]*\n$/);
+    assert.equal(status, 1);
+  });
+}
+
+test("the set-up accepts what `npm install` has installed, if that is the lock file's packages", (t) => {
+  const lockWith = (packages: object) => JSON.stringify({ packages });
+  const needed = { 'node_modules/a': { version: '2.0.0' } };
+  const forOtherPlatform = { 'node_modules/b': { version: '1.0.0', optional: true } };
+  const course = tinyCourse(t).write({
+    'package-lock.json': lockWith({ '': {}, ...needed, ...forOtherPlatform }),
+  });
+  const isStampedAfter = (command: string, installed: object) => {
+    course.sh('rm -f node_modules/.installed-*');
+    course.write({ 'node_modules/.package-lock.json': lockWith(installed) });
+    course.run('env', `npm_command=${command}`, 'node', 'lib/course/setup/prepare.mjs');
+    return course.has('node_modules/.installed-lock.json');
+  };
+  assert.equal(isStampedAfter('install', needed), true);
+  assert.match(course.run('node_modules/.bin/tsc', '--version'), /^Version 7/);
+  assert.equal(isStampedAfter('install', {}), false);
+  assert.equal(isStampedAfter('install', { 'node_modules/a': { version: '1.0.0' } }), false);
+  assert.equal(isStampedAfter('pack', needed), false);
 });

@@ -4,14 +4,15 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { manifest } from '../../manifest';
-import { needsBrowser, needsOfNotebook } from '../../test/needs';
+import { needsAll, needsBrowser, needsOfNotebook } from '../../test/needs';
 import type { JupyterLab } from './jupyterlab';
+import { needsShipped } from '../../test/shipped';
 
 /** Adds a test that opens the lesson with this number, runs it and saves it. */
 export function testLesson(lab: JupyterLab, number: string, theme: string): void {
   const { file } = manifest.find((entry) => entry.number === number)!;
   const title = `${basename(file)} shows its saved results, runs, and is saved as it was, in ${theme}`;
-  test(title, { skip: needsBrowser.skip || needsOfNotebook(file).skip }, async () => {
+  test(title, needsAll(needsBrowser, needsShipped([file]), needsOfNotebook(file)), async () => {
     const committed = read(join(lab.folder, file));
     await lab.useTheme(theme);
     await lab.open(file);

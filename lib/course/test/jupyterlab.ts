@@ -8,8 +8,9 @@ import { launchBrowser } from '../../test/needs';
 import { JupyterLabPage } from './jupyterlab-page';
 import { copyShippedCourse } from './scratch';
 import { untilListening } from './terminal';
+import { writeShipped } from '../../test/shipped';
 
-/** JupyterLab as `npm start` opens it, in a browser, on a clone of what's committed. */
+/** JupyterLab as `npm start` opens it, in a browser, on a copy of the course as it was shipped. */
 export class JupyterLab extends JupyterLabPage {
   readonly folder = mkdtempSync(join(tmpdir(), 'lease-lab-test-'));
   private server?: ChildProcess;
@@ -17,6 +18,7 @@ export class JupyterLab extends JupyterLabPage {
 
   async start(): Promise<void> {
     copyShippedCourse(this.folder);
+    writeShipped(this.folder);
     for (const part of ['node_modules', 'lib/dist'])
       symlinkSync(resolve(part), join(this.folder, part));
     execFileSync(process.execPath, ['lib/dist/course/commands/site.js', '--game']);

@@ -11,7 +11,7 @@ import { Directory, notebookOf, textOf } from './scratch';
 const MAIN = 'lib/course/update/main.mjs';
 const EXERCISE = EXERCISES[0].file;
 const COMMIT = 'git commit -qam Change';
-const UP_TO_DATE = 'The course is up to date.\n';
+const UP_TO_DATE = /^The course is up to date\.\n.*\n$/;
 
 const job = (head: string, body: string) => `// ${head}\n// 1\n// 2\n// 3\n// ${body}\n// End`;
 const SHIPPED = { intro: '// Intro', job: job('old', 'stub'), other: '// Other stub' };
@@ -72,7 +72,7 @@ function repair(mine: Directory): void {
 function assertNothingToRepair(mine: Directory): void {
   const before = mine.read(EXERCISE);
   assert.equal(warningsIn(mine), '');
-  assert.equal(mine.run('node', MAIN), UP_TO_DATE);
+  assert.match(mine.run('node', MAIN), UP_TO_DATE);
   assert.equal(mine.read(EXERCISE), before);
 }
 

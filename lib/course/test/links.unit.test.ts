@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { test } from 'node:test';
+import { describe, test } from 'node:test';
 import GithubSlugger, { slug } from 'github-slugger';
 import partition from 'lodash/partition';
 import { marked, type Token } from 'marked';
 import { manifest } from '../../manifest';
+import { needsShipped, NOTEBOOKS, shipped, SHIPPED_IDS } from '../../test/shipped';
 
 const CONTENTS = 'notebooks/README.md';
 const SUMMARY = 'notebooks/99-summary.ipynb';
@@ -20,95 +21,99 @@ const READMES = [
   'lib/race',
   'lib/site',
 ].map((directory) => path.join(directory, 'README.md'));
-const notebooks = manifest.flatMap(({ file, solution }) => (solution ? [file, solution] : [file]));
 const lessons = manifest.filter(({ kind }) => kind === 'lesson');
 
-for (const file of [...notebooks, ...READMES]) {
-  test(`${file}: every internal link leads to a file, and to its heading`, () => {
-    for (const { target, anchor, text } of linksIn(file)) {
-      assert.ok(existsSync(target), `there's no ${target}`);
-      if (anchor) assert.ok(anchorsIn(target).includes(slug(anchor)), `no ${target}#${anchor}`);
-      if (anchor && target.endsWith('.ipynb')) {
-        assert.ok(
-          jupyterLabAnchorsIn(target).includes(anchor),
-          `JupyterLab has no ${target}#${anchor}`,
-        );
+describe('the lessons and the manuals', needsShipped(), () => {
+  for (const file of [...NOTEBOOKS, ...READMES]) {
+    test(`${file}: every internal link leads to a file, and to its heading`, () => {
+      for (const { target, anchor, text } of linksIn(file)) {
+        assert.ok(target in SHIPPED_IDS || existsSync(target), `there's no ${target}`);
+        if (anchor) assert.ok(anchorsIn(target).includes(slug(anchor)), `no ${target}#${anchor}`);
+        if (anchor && target.endsWith('.ipynb')) {
+          assert.ok(
+            jupyterLabAnchorsIn(target).includes(anchor),
+            `JupyterLab has no ${target}#${anchor}`,
+          );
+        }
+        const number = /^(?:lesson |exercise )?(\d\d?)$/i.exec(text)?.[1];
+        if (number)
+          assert.equal(path.basename(target).split('-')[0], number, `"${text}": ${target}`);
       }
-      const number = /^(?:lesson |exercise )?(\d\d?)$/i.exec(text)?.[1];
-      if (number) assert.equal(path.basename(target).split('-')[0], number, `"${text}": ${target}`);
+    });
+  }
+
+  test('the contents list the core course and then the optional lessons, and mark the two-hour path', () => {
+    const [optional, core] = partition(manifest, 'optional');
+    const rows = readFileSync(CONTENTS, 'utf8').match(/^\|.*\.ipynb\).*$/gm)!;
+    assert.deepEqual(
+      rows.map((row) => {
+        const [{ target, text }] = linksIn(CONTENTS, row);
+        return { file: target, title: text, shortPath: row.includes('★') };
+      }),
+      [...core, ...optional].map(({ file, shortPath = false }) => {
+        return { file, title: /^# (.*)/.exec(markdownOf(file))![1], shortPath };
+      }),
+    );
+  });
+
+  for (const [name, route] of [
+    ['the full course', lessons],
+    ['the core course', lessons.filter(({ optional }) => !optional)],
+    ['the two-hour path', lessons.filter(({ shortPath }) => shortPath)],
+  ] as const) {
+    test(`links lead through ${name}, from each lesson to the next`, () => {
+      const deadEnds = route
+        .slice(0, -1)
+        .filter(({ file }, i) => !linksIn(file).some(({ target }) => target === route[i + 1].file));
+      assert.deepEqual(deadEnds, []);
+      assert.equal(route.at(-1)!.file, SUMMARY);
+    });
+  }
+
+  test('the glossary is alphabetical, and each term occurs in the lesson that it links to', () => {
+    const entries = markdownOf(SUMMARY)
+      .split('## Glossary')[1]
+      .split('\n## ')[0]
+      .match(/^- .*$/gm)!;
+    const terms = entries.map((entry) => entry.match(/\*\*.*?\*\*/g)!.map((term) => slug(term)));
+    assert.deepEqual(
+      terms,
+      terms
+        .flat()
+        .sort()
+        .map((term) => [term]),
+    );
+    const missing = entries.filter((entry, i) =>
+      linksIn(SUMMARY, entry).some(({ target }) => !slug(markdownOf(target)).includes(terms[i][0])),
+    );
+    assert.deepEqual(missing, []);
+  });
+
+  test('every answer of a quiz says whether it is right, and the right one has no favourite place', () => {
+    const quiz = /^\*\*[^\n]*\?\*\*\n\n((?:<details>.*?<\/details>\n?)+)/gms;
+    const quizzes = NOTEBOOKS.flatMap((file) => [...markdownOf(file).matchAll(quiz)]);
+    const places = quizzes.map(([whole, answers]) => {
+      const openings = [...answers.matchAll(/<\/summary>\s+(\S+)/g)].map(([, word]) => word);
+      assert.deepEqual(
+        openings.filter((word) => word !== '**Wrong.**'),
+        ['**Right.**'],
+        whole,
+      );
+      return openings.indexOf('**Right.**');
+    });
+    assert.ok(places.length > 10);
+    for (const place of [0, 1, 2]) {
+      assert.ok(
+        places.filter((each) => each === place).length <= places.length * 0.45,
+        `${places}`,
+      );
     }
   });
-}
-
-test('the contents list the core course and then the optional lessons, and mark the two-hour path', () => {
-  const [optional, core] = partition(manifest, 'optional');
-  const rows = readFileSync(CONTENTS, 'utf8').match(/^\|.*\.ipynb\).*$/gm)!;
-  assert.deepEqual(
-    rows.map((row) => {
-      const [{ target, text }] = linksIn(CONTENTS, row);
-      return { file: target, title: text, shortPath: row.includes('★') };
-    }),
-    [...core, ...optional].map(({ file, shortPath = false }) => {
-      return { file, title: /^# (.*)/.exec(markdownOf(file))![1], shortPath };
-    }),
-  );
-});
-
-for (const [name, route] of [
-  ['the full course', lessons],
-  ['the core course', lessons.filter(({ optional }) => !optional)],
-  ['the two-hour path', lessons.filter(({ shortPath }) => shortPath)],
-] as const) {
-  test(`links lead through ${name}, from each lesson to the next`, () => {
-    const deadEnds = route
-      .slice(0, -1)
-      .filter(({ file }, i) => !linksIn(file).some(({ target }) => target === route[i + 1].file));
-    assert.deepEqual(deadEnds, []);
-    assert.equal(route.at(-1)!.file, SUMMARY);
-  });
-}
-
-test('the glossary is alphabetical, and each term occurs in the lesson that it links to', () => {
-  const entries = markdownOf(SUMMARY)
-    .split('## Glossary')[1]
-    .split('\n## ')[0]
-    .match(/^- .*$/gm)!;
-  const terms = entries.map((entry) => entry.match(/\*\*.*?\*\*/g)!.map((term) => slug(term)));
-  assert.deepEqual(
-    terms,
-    terms
-      .flat()
-      .sort()
-      .map((term) => [term]),
-  );
-  const missing = entries.filter((entry, i) =>
-    linksIn(SUMMARY, entry).some(({ target }) => !slug(markdownOf(target)).includes(terms[i][0])),
-  );
-  assert.deepEqual(missing, []);
-});
-
-test('every answer of a quiz says whether it is right, and the right one has no favourite place', () => {
-  const quiz = /^\*\*[^\n]*\?\*\*\n\n((?:<details>.*?<\/details>\n?)+)/gms;
-  const quizzes = notebooks.flatMap((file) => [...markdownOf(file).matchAll(quiz)]);
-  const places = quizzes.map(([whole, answers]) => {
-    const openings = [...answers.matchAll(/<\/summary>\s+(\S+)/g)].map(([, word]) => word);
-    assert.deepEqual(
-      openings.filter((word) => word !== '**Wrong.**'),
-      ['**Right.**'],
-      whole,
-    );
-    return openings.indexOf('**Right.**');
-  });
-  assert.ok(places.length > 10);
-  for (const place of [0, 1, 2]) {
-    assert.ok(places.filter((each) => each === place).length <= places.length * 0.45, `${places}`);
-  }
 });
 
 function markdownOf(file: string): string {
-  const text = readFileSync(file, 'utf8');
-  if (!file.endsWith('.ipynb')) return text;
-  const cells: { cell_type: string; source: string[] }[] = JSON.parse(text).cells;
+  if (!file.endsWith('.ipynb')) return readFileSync(file, 'utf8');
+  const cells: { cell_type: string; source: string[] }[] = JSON.parse(shipped(file)).cells;
   return cells
     .filter((cell) => cell.cell_type === 'markdown')
     .map((cell) => cell.source.join(''))

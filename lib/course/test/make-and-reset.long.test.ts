@@ -66,6 +66,14 @@ test('a course that was made', async (t) => {
     }
   });
 
+  await t.test('records each notebook under the id that git gives it', () => {
+    const ids = [EXERCISE, LESSON, SOLUTION].map((file) => [
+      file,
+      made.run('git', 'hash-object', file).trim(),
+    ]);
+    assert.deepEqual(Object.entries(JSON.parse(made.read('lib/shipped.json'))), ids);
+  });
+
   await t.test('has no lines of progress', () => {
     assert.deepEqual(JSON.parse(made.read(LESSON)).cells[0].outputs, [
       { name: 'stderr', output_type: 'stream', text: ['kept ✓\n'] },

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { needsHistory } from '../../test/release';
 import { Directory } from './scratch';
 import { scores, start, withJupyterLab } from './terminal';
 
@@ -15,11 +16,12 @@ const pack = () => source.run('npm', 'pack', '--silent', '--pack-destination=..'
 let installed: Directory | undefined;
 
 before(() => {
+  if (needsHistory.skip) return;
   root.run('git', 'clone', '--quiet', resolve('.'), 'source');
   source.sh('git switch -c release');
 });
 
-test('a zip without history', async (t) => {
+test('a zip without history', needsHistory, async (t) => {
   source.sh('git archive -o ../course.zip HEAD; python3 -m zipfile -e ../course.zip ../zip');
   const course = root.at('zip');
 
@@ -60,7 +62,7 @@ const sources = {
   'git URL': () => `git+${pathToFileURL(source.path)}`,
 };
 for (const [kind, publish] of Object.entries(sources)) {
-  test(`the package from a ${kind}`, async (t) => {
+  test(`the package from a ${kind}`, needsHistory, async (t) => {
     const project = root
       .at(kind)
       .write({ 'package.json': '{}', 'a.mts': PROGRAM, 'a.cts': PROGRAM });

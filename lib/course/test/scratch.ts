@@ -105,6 +105,15 @@ export class Directory {
     return this;
   }
 
+  /**
+   * Copies the real course's installed packages, for a test that isn't about installing them. The
+   * servers and JupyterLab's settings are left out.
+   */
+  copyPackages(...parts: ('node_modules' | '.venv')[]): void {
+    const pack = 'tar -cf - --exclude=.venv/conda --exclude=.venv/jupyter "$@"';
+    execFileSync('sh', ['-c', `${pack} | tar -xf - -C "$0"`, this.path, ...parts]);
+  }
+
   /** Returns a notebook's sources by cell id. */
   cells(file: string): Record<string, string> {
     const { cells } = parseNotebook(this.read(file));

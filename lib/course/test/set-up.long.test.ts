@@ -249,3 +249,44 @@ test('on Node 12, a command names the versions before Node reads any newer synta
     assert.equal(status, 1);
   }
 });
+
+test("the course's commands ignore another Python's packages", (t) => {
+  const other = Directory.scratch(t).write({ 'zmq.py': "raise ImportError('another Python')" });
+  const course = new Directory('.');
+  Object.assign(course.env, { PYTHONPATH: other.path, PYTHONHOME: other.path });
+  course.run('node', script('run'), 'python', '-c', 'import zmq');
+});
+
+test("Jupyter's secrets leave the course only if its disk ignores permissions", (t) => {
+  const course = Directory.scratch(t).write({
+    '.lease-lab/a': '',
+    'open-disk.cjs': `const fs = require('node:fs');
+      const { statSync } = fs;
+      fs.statSync = (path, options) => Object.assign(statSync(path, options), { mode: 0o777 });`,
+  });
+  const directoryWith = (...options: string[]) => {
+    const print = 'require(process.argv[1]).courseEnvironment().JUPYTER_RUNTIME_DIR';
+    return course.run('node', ...options, '-p', print, script('environment')).trim();
+  };
+  assert.equal(directoryWith(), 'undefined');
+  const elsewhere = directoryWith('--require', './open-disk.cjs');
+  assert.match(elsewhere, /\/lease-lab-jupyter-\w+$/);
+  assert.ok(!elsewhere.startsWith(course.path) && !existsSync(elsewhere));
+});
+
+test('every Python package has a wheel for each supported platform, so none needs a compiler', (t) => {
+  const scratch = Directory.scratch(t);
+  const list = resolve('lib/course/setup/requirements.txt');
+  const install = ['pip', 'install', '--dry-run', '--no-deps', '--only-binary=:all:', '-r', list];
+  scratch.env.MACOSX_DEPLOYMENT_TARGET = '14.0';
+  for (const system of ['apple-darwin', 'manylinux_2_28']) {
+    for (const processor of ['x86_64', 'aarch64']) {
+      const target = [
+        '--target=.',
+        `--python=${resolve('.venv/bin/python')}`,
+        `--python-platform=${processor}-${system}`,
+      ];
+      scratch.run(resolve('.venv/bin/uv'), ...install, ...target);
+    }
+  }
+});

@@ -5,6 +5,7 @@ import { parseNotebook } from '../../grade/runner/read-notebook';
 import { Directory, notebookOf, textOf } from './scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
+const UP_TO_DATE = /^The course is up to date\.\n.*\n$/;
 const EXERCISE = 'exercises/1-a.ipynb';
 const ANSWERS = { first: 'my first', second: 'my second', added: 'my note' };
 
@@ -70,7 +71,7 @@ for (const [state, commands] of Object.entries(states)) {
     assert.match(mine.sh('git status --short'), /^( M exercises\/1-a.ipynb\n)?$/);
     assert.doesNotMatch(mine.sh('ls .git'), /MERGE_HEAD|rebase-/);
     assert.equal(mine.sh('git rev-list HEAD..origin/HEAD'), '');
-    assert.equal(mine.run('node', MAIN), 'The course is up to date.\n');
+    assert.match(mine.run('node', MAIN), UP_TO_DATE);
   });
 }
 
@@ -193,7 +194,7 @@ for (const [kind, commands] of Object.entries(copies)) {
       [edited, added, rewritten, ...rest],
       ['my edit', 'added', 'new', 'my other edit'],
     );
-    assert.equal(learner.run('node', MAIN), 'The course is up to date.\n');
+    assert.match(learner.run('node', MAIN), UP_TO_DATE);
   });
 }
 
@@ -210,7 +211,7 @@ for (const [kind, commands] of Object.entries(withoutHistory)) {
     const { first, second, added } = mine.cells(EXERCISE);
     assert.deepEqual({ first, second, added }, ANSWERS);
     assert.deepEqual([mine.read('lib/new.ts'), mine.read('exercises/helper.ts')], ['new', 'mine']);
-    assert.equal(mine.run('node', MAIN), 'The course is up to date.\n');
+    assert.match(mine.run('node', MAIN), UP_TO_DATE);
   });
 }
 
@@ -303,4 +304,16 @@ test('a source whose path contains # is used whole', (t) => {
   root.sh("mv course 'C# course'");
   mine.run('node', MAIN, '../C# course');
   assertUpdated(mine);
+});
+
+test("a template's copy is told that it was compared with its owner's repository", (t) => {
+  const root = Directory.scratch(t);
+  root
+    .at('own')
+    .copy('lib/course/run.mjs', 'lib/course/update')
+    .sh('git init -q; git add .; git commit -qm Mine');
+  root.sh('git clone -q own mine');
+  const output = root.at('mine').run('node', MAIN);
+  assert.ok(output.includes(`compared with ${root.path}/own.`), output);
+  assert.match(output, /npm run update -- URL\n$/);
 });

@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { manifest } from '../../manifest';
 import { EXERCISES, exercisesIn, isBlank, questionsOf } from './cells';
-import { formatOf, parseNotebook, refuseNewerFormat, sourceOf } from './read-notebook';
-import { committed, FORMAT_1, FORMAT_2, git, notebookOf } from './test/fixtures';
+import { parseNotebook, refuseNewerFormat, sourceOf } from './read-notebook';
+import { notebookOf } from './test/fixtures';
+import { needsShipped, shipped } from '../../test/shipped';
 
-const cellsIn = (commit: string, file: string) =>
-  parseNotebook(committed(commit, file)).cells.map((cell) => ({
+const cellsIn = (file: string) =>
+  parseNotebook(shipped(file)).cells.map((cell) => ({
     type: cell.cell_type,
     source: sourceOf(cell),
   }));
@@ -45,20 +46,6 @@ test('a damaged notebook is refused with its cause', () => {
     assert.throws(() => parseNotebook(text), cause);
 });
 
-test('formats 1 and 2 are told apart, also without cell ids and metadata', () => {
-  for (const [commit, format] of [
-    [FORMAT_1, 1],
-    [FORMAT_2, 2],
-  ] as const) {
-    for (const file of EXERCISES.flatMap((each) => [each.file, each.solution!])) {
-      const notebook = parseNotebook(committed(commit, file));
-      const solved = notebook.cells.map((cell) => sourceOf(cell).replaceAll('notAttempted<', ''));
-      assert.equal(formatOf(notebook), format, file);
-      assert.equal(formatOf(parseNotebook(notebookOf(...solved))), format, file);
-    }
-  }
-});
-
 test('a newer format is refused', () => {
   const stamped = (format: unknown) => ({ cells: [], metadata: { lease_lab: { format } } });
   assert.doesNotThrow(() => refuseNewerFormat(stamped(3)));
@@ -66,29 +53,34 @@ test('a newer format is refused', () => {
   assert.throws(() => refuseNewerFormat(stamped('next')), /isn't a version/);
 });
 
-test('each exercise is recognised, and no lesson is taken for one', () => {
-  const files = git('ls-tree', '-r', '--name-only', 'HEAD').split('\n');
-  for (const { file, kind, number } of manifest.filter((each) => files.includes(each.file))) {
-    assert.equal(numbersIn(cellsIn('HEAD', file)), kind === 'exercise' ? number : '', file);
+test('each exercise is recognised, and no lesson is taken for one', needsShipped(), () => {
+  for (const { file, kind, number } of manifest) {
+    assert.equal(numbersIn(cellsIn(file)), kind === 'exercise' ? number : '', file);
   }
 });
 
-test("comments, stray names and deleted cells don't change which exercise it is", () => {
-  const [first, , third] = EXERCISES.map(({ solution }) => cellsIn(FORMAT_2, solution!));
-  const stray = code("// like check('1.6', …)\n/* class FencedAccount */ const refused = 1;");
-  const answers = third.filter(({ type, source }) => type === 'code' && !source.includes('check('));
-  assert.equal(numbersIn([stray, ...third]), '3');
-  assert.equal(numbersIn([stray, ...answers]), '3');
-  assert.equal(numbersIn([...third, ...first]), '1,3');
-});
+test(
+  "comments, stray names and deleted cells don't change which exercise it is",
+  needsShipped(),
+  () => {
+    const [first, , third] = EXERCISES.map(({ solution }) => cellsIn(solution!));
+    const stray = code("// like check('1.6', …)\n/* class FencedAccount */ const refused = 1;");
+    const answers = third.filter(
+      ({ type, source }) => type === 'code' && !source.includes('check('),
+    );
+    assert.equal(numbersIn([stray, ...third]), '3');
+    assert.equal(numbersIn([stray, ...answers]), '3');
+    assert.equal(numbersIn([...third, ...first]), '1,3');
+  },
+);
 
-test('exercise 4 is blank only as long as nothing could be an answer', () => {
+test('exercise 4 is blank only as long as nothing could be an answer', needsShipped(), () => {
   const { file, solution } = EXERCISES[3];
   const blanks = (cells: ReturnType<typeof cellsIn>) =>
     questionsOf(EXERCISES[3]).map((question) => isBlank(cells, question));
-  const untouched = cellsIn('HEAD', file);
+  const untouched = cellsIn(file);
   assert.deepEqual(blanks(untouched), [true, true, true]);
-  assert.deepEqual(blanks(cellsIn(FORMAT_2, solution!)), [false, false, false]);
+  assert.deepEqual(blanks(cellsIn(solution!)), [false, false, false]);
   const added = [code("await check('4.2', 'DELETE')"), code("import { findChanges } from './my'")];
   assert.deepEqual(blanks([...untouched, ...added]), [true, false, false]);
 });

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { compileCell } from '../../kernel/compile';
 import { Cells } from '../../kernel/run';
@@ -8,10 +7,11 @@ import { isChallenge } from '../challenges';
 import type { Checked } from '../checks/verdict';
 import { EXERCISES } from '../runner/cells';
 import { type Notebook, parseNotebook, sourceOf } from '../runner/read-notebook';
+import { shipped } from '../../test/shipped';
 
-/** Reads an exercise's solution. The exercise itself may hold a learner's answers. */
+/** Returns an exercise's solution as it was shipped. */
 export function solutionOf(exercise: number): Notebook {
-  return parseNotebook(readFileSync(path.join(LIBRARY_ROOT, EXERCISES[exercise - 1].solution!)));
+  return parseNotebook(shipped(EXERCISES[exercise - 1].solution!));
 }
 
 /** Returns the model answer and the stub of an exercise's challenge. */

@@ -1,18 +1,22 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import test from 'node:test';
+import once from 'lodash/once';
 import { compileCell } from '../../kernel/compile';
 import { Cells } from '../../kernel/run';
 import { LIBRARY_ROOT } from '../../root';
+import { needsShipped, shipped } from '../../test/shipped';
 import { codeCells } from '../runner/run/notebook';
 import { judge, type Question } from '../checks/question';
+import { EXERCISES } from '../runner/cells';
 import { answers } from './answers';
 
 const folder = path.join(LIBRARY_ROOT, 'solutions');
-const solutions = readdirSync(folder)
-  .filter((name) => name.endsWith('.ipynb'))
-  .flatMap((name) => codeCells(readFileSync(path.join(folder, name), 'utf8')));
+const solutions = EXERCISES.map(({ solution }) => solution!);
+const solutionCells = once(() => solutions.flatMap((file) => codeCells(shipped(file))));
+
+/** Options for a test that reads a model answer. */
+export const needsSolutions = needsShipped(solutions);
 
 /** The imports that the answers expect from the cells above them. */
 export const IMPORTS = `import assert from 'node:assert/strict';
@@ -22,7 +26,7 @@ import {
 
 /** Returns the source of the solution's cell that holds the model answer. */
 export function modelOf(question: Question): string {
-  return cellWith(question, solutions);
+  return cellWith(question, solutionCells());
 }
 
 /** Returns the source that declares a question's answer, and throws if there is none. */
@@ -49,16 +53,20 @@ async function assertPasses(question: Question, source: string): Promise<void> {
 
 /** Registers a test that the model answer passes, and that each wrong answer gets its feedback. */
 export function testModelAndWrongAnswers(question: Question): void {
-  test(`${question.id} accepts the model answer, and explains what is wrong with wrong ones`, async () => {
-    await assertPasses(question, modelOf(question));
-    for (const [from, to, feedback] of answers[question.id].wrong) {
-      const source = modelOf(question).replace(from, () => to);
-      assert.notEqual(source, modelOf(question), `The model answer doesn't contain ${from}.`);
-      const { result, message } = await judged(question, source);
-      assert.equal(result, 'failed', source);
-      assert.ok(message.includes(feedback), `${message}\n${source}`);
-    }
-  });
+  test(
+    `${question.id} accepts the model answer, and explains what is wrong with wrong ones`,
+    needsSolutions,
+    async () => {
+      await assertPasses(question, modelOf(question));
+      for (const [from, to, feedback] of answers[question.id].wrong) {
+        const source = modelOf(question).replace(from, () => to);
+        assert.notEqual(source, modelOf(question), `The model answer doesn't contain ${from}.`);
+        const { result, message } = await judged(question, source);
+        assert.equal(result, 'failed', source);
+        assert.ok(message.includes(feedback), `${message}\n${source}`);
+      }
+    },
+  );
 }
 
 /** Registers a test that right answers pass although they differ from the model answer. */

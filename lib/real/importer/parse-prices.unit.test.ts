@@ -3,10 +3,12 @@ import { test } from 'node:test';
 import fc from 'fast-check';
 import { parsePrices } from './parse-prices';
 import { readPriceFile } from './price-file';
+import { needsShipped, shippedCourse } from '../../test/shipped';
 
 const parse = (file: string | Buffer) => parsePrices(Buffer.from(file), 'data/monday.csv');
 
-test("the course's files are read in cents", () => {
+test("the course's files are read in cents", needsShipped(['data/monday.csv']), () => {
+  process.chdir(shippedCourse());
   const prices = { tea: 450, coffee: 790, sugar: 180, soap: 360 };
   assert.deepEqual(readPriceFile('monday'), { file: 'monday.csv', upload: 1, prices });
   assert.throws(() => readPriceFile('friday' as 'monday'), /Use monday or tuesday/);

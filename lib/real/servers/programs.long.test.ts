@@ -17,6 +17,10 @@ class VirtualPackage:
 async def solve(channels, specs, **options):
     if os.environ.get("FAULT") == "network":
         raise OSError("no route\\nto host")
+    if os.environ.get("FAULT") == "channel":
+        raise type("GatewayError", (Exception,), {})("dns error")
+    if os.environ.get("FAULT") == "disk":
+        raise type("InstallerError", (Exception,), {})("No space left on device (os error 28)")
     with open(os.environ["LOG"], "a") as log:
         print(*channels, *specs, file=log)
 async def install(records, prefix, **options):
@@ -37,7 +41,7 @@ function scratchCourse(t: TestContext, platform = 'linux-x64') {
   }
   fs.mkdirSync(join(course, '.venv/bin'), { recursive: true });
   fs.symlinkSync(join(LIBRARY_ROOT, '.venv/bin/python'), join(course, '.venv/bin/python'));
-  fs.writeFileSync(join(top, 'rattler.py'), RATTLER);
+  fs.writeFileSync(join(course, 'lib/real/servers/rattler.py'), RATTLER);
   const log = join(top, 'log');
   fs.writeFileSync(log, '');
 
@@ -45,10 +49,12 @@ function scratchCourse(t: TestContext, platform = 'linux-x64') {
     onPath: join(top, 'etcd'),
     installed: () => join(course, '.venv/conda/etcd/bin/etcd'),
     downloads: () => fs.readFileSync(log, 'utf8').split('\n').filter(Boolean),
+    addSetUp: () =>
+      fs.cpSync('lib/course/setup', join(course, 'lib/course/setup'), { recursive: true }),
     removeVenv: () => fs.rmSync(join(course, '.venv'), { recursive: true }),
-    move() {
-      fs.renameSync(course, join(top, 'moved'));
-      course = join(top, 'moved');
+    move(name = 'moved') {
+      fs.renameSync(course, join(top, name));
+      course = join(top, name);
     },
     offline: (variables = {}, args = ['etcd']) =>
       new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
@@ -57,7 +63,7 @@ function scratchCourse(t: TestContext, platform = 'linux-x64') {
           join(course, 'lib/dist/course/commands/offline.js'),
           ...args,
         ];
-        const env = { PATH: top, PYTHONPATH: top, LOG: log, ...variables };
+        const env = { PATH: top, LOG: log, ...variables };
         execFile(process.execPath, command, { env, cwd: top }, (error, stdout, stderr) =>
           resolve({ code: error?.code ?? 0, stdout, stderr }),
         );
@@ -122,6 +128,37 @@ test('without a download the PATH serves, or else one sentence says what to do',
   );
   fs.writeFileSync(onPath, '');
   assert.equal((await offline({ FAULT: 'network' })).stdout, `✓ etcd: ${onPath}\n`);
+});
+
+test('a failed download gets a short sentence with the remedy, and its details follow', async (t) => {
+  const [sentence, details] = (await scratchCourse(t).offline({ FAULT: 'channel' })).stdout.split(
+    '\n',
+  );
+  assert.match(sentence, /^✗ etcd couldn't be downloaded from conda-forge: run `npm run offline`/);
+  assert.ok(sentence.length < 200, sentence);
+  assert.match(details, /dns error.*channel_alias.*HTTPS_PROXY/);
+});
+
+test("a full disk isn't blamed on the network", async (t) => {
+  const { stdout } = await scratchCourse(t).offline({ FAULT: 'disk' });
+  assert.match(stdout, /^✗ The disk is full, so etcd couldn't be installed: [^\n]*\n$/);
+});
+
+test('a course that is moved while offline says so, and has its programs again when it is moved back', async (t) => {
+  const { offline, move } = scratchCourse(t);
+  await offline();
+  move();
+  const { stdout } = await offline({ FAULT: 'channel' });
+  assert.match(stdout, /^✗ The course has moved, .* move the course back to \/.*\/my course\.\n/);
+  move('my course');
+  assert.equal((await offline({ FAULT: 'channel' })).code, 0);
+});
+
+test("a course without .venv, as in the user's own Jupyter, points to npm run offline", async (t) => {
+  const { offline, addSetUp, removeVenv } = scratchCourse(t);
+  addSetUp();
+  removeVenv();
+  assert.match((await offline()).stdout, /: run `npm run offline` in the course/);
 });
 
 test('LEASE_LAB_OFFLINE prevents downloads, and --json names what is missing', async (t) => {

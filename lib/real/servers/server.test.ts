@@ -5,8 +5,9 @@ import { test } from 'node:test';
 import { ownTmpdir } from '../test/temporary';
 import { openDatabase, startPostgres } from './postgres';
 import { freePort, startServer } from './server';
+import { needsPostgres } from '../../test/needs';
 
-test('a server that dies during a query says what to do', async () => {
+test('a server that dies during a query says what to do', needsPostgres, async () => {
   const db = await startPostgres();
   const query = db.query('SELECT pg_sleep(60)');
   const died = assert.rejects(query, {
@@ -16,16 +17,20 @@ test('a server that dies during a query says what to do', async () => {
   await died;
 });
 
-test('PostgreSQL starts under a private TMPDIR, and wants its password', async (t) => {
-  ownTmpdir(t);
-  const db = await startPostgres();
-  t.after(db.end);
-  const stranger = openDatabase(Object.assign(new URL(db.url), { password: 'wrong' }).href);
-  await assert.rejects(stranger.query('SELECT 1'), { code: '28P01' });
-  const listens = await db.query(`SELECT current_setting('listen_addresses') AS address,
+test(
+  'PostgreSQL starts under a private TMPDIR, and wants its password',
+  needsPostgres,
+  async (t) => {
+    ownTmpdir(t);
+    const db = await startPostgres();
+    t.after(db.end);
+    const stranger = openDatabase(Object.assign(new URL(db.url), { password: 'wrong' }).href);
+    await assert.rejects(stranger.query('SELECT 1'), { code: '28P01' });
+    const listens = await db.query(`SELECT current_setting('listen_addresses') AS address,
     current_setting('unix_socket_directories') AS socket`);
-  assert.deepEqual(listens, [{ address: '127.0.0.1', socket: '' }]);
-});
+    assert.deepEqual(listens, [{ address: '127.0.0.1', socket: '' }]);
+  },
+);
 
 test('a server does not start without its own directory, so its watchdog cannot remove another one', async (t) => {
   const before = process.cwd();

@@ -3,21 +3,17 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { compileRelease } from '../../test/release';
+import { compileRelease, CURRENT_RELEASE, needsHistory } from '../../test/release';
 import { pagesIn, writePagesTo } from './site';
 
-/** The commit of each release, and the program that builds its pages. */
-const RELEASES = {
-  '0.2.0': ['ff20d2e', 'lib/dist/site/build/main.js'],
-  '0.3.0': ['3557612', 'lib/dist/course/commands/site.js'],
-  f881d29: ['f881d29', 'lib/dist/course/commands/site.js'],
-};
-
-for (const [version, [commit, build]] of Object.entries(RELEASES)) {
-  test(`release ${version} keeps every page, and every heading and cell of a notebook`, () => {
-    const release = compileRelease(commit);
+// Each release passed this test against the one before it, so it has the earlier addresses too.
+test(
+  'every page of the latest release remains, with each heading and cell of a notebook',
+  needsHistory,
+  () => {
+    const release = compileRelease(CURRENT_RELEASE);
     const [before, now] = ['pages-before', 'pages-now'].map((name) => join(release, name));
-    execFileSync(process.execPath, [build, before], { cwd: release });
+    execFileSync(process.execPath, ['lib/dist/course/commands/site.js', before], { cwd: release });
     writePagesTo(now);
 
     const missing = pagesIn(before).flatMap((page) => {
@@ -33,5 +29,5 @@ for (const [version, [commit, build]] of Object.entries(RELEASES)) {
     });
     assert.ok(pagesIn(before).length > 40);
     assert.deepEqual(missing, []);
-  });
-}
+  },
+);

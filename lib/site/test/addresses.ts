@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pagesIn } from './site';
@@ -18,10 +17,3 @@ export function deadLinks(directory: string): string[] {
     });
   });
 }
-
-export const git = (...args: string[]) => execFileSync('git', args, { encoding: 'utf8' });
-
-export const releasedFiles = () =>
-  git('ls-tree', '-r', '--name-only', '11eaa0b', 'notebooks', 'exercises', 'solutions')
-    .trim()
-    .split('\n');

@@ -8,8 +8,9 @@ import { pagePath } from '../build/links';
 import releasedAnchors from '../build/released-anchors.json';
 import releasedDocuments from '../build/released-documents.json';
 import { typeset } from '../client/draw/typeset';
-import { deadLinks, releasedFiles } from './addresses';
+import { deadLinks } from './addresses';
 import { run, type Site } from './site';
+import { FIRST_RELEASE, needsHistory, releasedNotebooks } from '../../test/release';
 
 export function testReading(site: Site): void {
   test('a lesson is read and run with less than 0.45 MB', async (t) => {
@@ -40,8 +41,8 @@ export function testReading(site: Site): void {
 
   test('no link is dead', () => assert.deepEqual(deadLinks(site.directory), []));
 
-  test('the addresses of release 0.1.0 still work', async () => {
-    const notebooks = releasedFiles();
+  test('the addresses of release 0.1.0 still work', needsHistory, async () => {
+    const notebooks = releasedNotebooks(FIRST_RELEASE, 'notebooks', 'exercises', 'solutions');
     assert.equal(notebooks.length, 25);
     const pages = notebooks.map((file) => file.replace('.ipynb', '.html'));
     const others = [

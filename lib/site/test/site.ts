@@ -1,21 +1,14 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import {
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { after, afterEach, before } from 'node:test';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { buildOnce } from '../../test/build-once';
 import { launchBrowser } from '../../test/needs';
 
 export const BUILD = join(__dirname, '../../course/commands/site.js');
@@ -30,18 +23,7 @@ const TYPES: Record<string, string> = {
 
 /** Writes the pages into a directory. The test files of one `npm test` get copies of a single build. */
 export function writePagesTo(directory: string): void {
-  const shared = process.env.LEASE_LAB_FIXTURES && join(process.env.LEASE_LAB_FIXTURES, 'pages');
-  if (shared && existsSync(shared)) return cpSync(shared, directory, { recursive: true });
-  execFileSync(process.execPath, [BUILD, directory]);
-  if (!shared) return;
-  // The copy is renamed when it is complete, so that another test file can't see half of it.
-  const copy = `${shared}-${process.pid}`;
-  cpSync(directory, copy, { recursive: true });
-  try {
-    renameSync(copy, shared);
-  } catch (error) {
-    if (!existsSync(shared)) throw error; // Otherwise, another test file was faster.
-  }
+  buildOnce('pages', directory, () => execFileSync(process.execPath, [BUILD, directory]));
 }
 
 /** The pages in a real browser. A test fails if a page throws, lacks a file, or asks another host. */

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { manifest } from '../../manifest';
+import { shipped } from '../shipped';
 
 export interface LessonCell {
   id: string;
@@ -10,7 +10,8 @@ export interface LessonCell {
 
 export const lessons = manifest.filter(({ kind }) => kind === 'lesson');
 
-export const readNotebook = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
+/** Returns a notebook as it was shipped. */
+export const readNotebook = (file: string) => JSON.parse(shipped(file));
 
 export function cellsOf(notebook: { cells: any[] }): LessonCell[] {
   return notebook.cells.map(({ id, cell_type, source, metadata }) => ({

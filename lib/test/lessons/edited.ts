@@ -1,15 +1,13 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { mergeNotebook } from '../../course/update/merge-notebook.mjs';
-import { RECENT_RELEASES, unpackRelease } from '../release';
+import { RECENT_RELEASES, released, releasedNotebooks, RELEASES } from '../release';
 import { cellsOf, type LessonCell, lessons, readNotebook } from './cells';
 
 /**
- * The lock that lesson 19 built in 3557612 has moved into files, and its method `confirm` has a new
+ * The lock that lesson 19 built in 0.3.0 has moved into files, and its method `confirm` has a new
  * name. An update keeps every edited cell, but only these can still run beside the new cells.
  */
 const STILL_RUNNING: Record<string, string[] | undefined> = {
-  '3557612 notebooks/19-a-complete-lock.ipynb': [
+  [`${RELEASES['0.3.0']} notebooks/19-a-complete-lock.ipynb`]: [
     'ts-redis-lock',
     'ts-wait-for-lock',
     'ts-four-mistakes',
@@ -33,15 +31,18 @@ export interface ReleasedLesson {
   codeAfterUpdate(editedIds: string[]): LessonCell[];
 }
 
-export const releasedLessons: ReleasedLesson[] = RECENT_RELEASES.flatMap((commit) => {
-  const directory = unpackRelease(['notebooks'], [], commit);
-  return lessons
-    .filter(({ file }) => existsSync(join(directory, file)))
-    .map(({ file }) => releasedLesson(`${commit} ${file}`, file, join(directory, file)));
-});
+/** Returns the lessons of the recent releases. */
+export function releasedLessons(): ReleasedLesson[] {
+  return RECENT_RELEASES.flatMap((commit) => {
+    const files = releasedNotebooks(commit, 'notebooks');
+    return lessons
+      .filter(({ file }) => files.includes(file))
+      .map(({ file }) => releasedLesson(`${commit} ${file}`, file, released(commit, file)));
+  });
+}
 
-function releasedLesson(name: string, file: string, path: string): ReleasedLesson {
-  const code = cellsOf(readNotebook(path)).filter(({ isCode }) => isCode);
+function releasedLesson(name: string, file: string, text: string): ReleasedLesson {
+  const code = cellsOf(JSON.parse(text)).filter(({ isCode }) => isCode);
   return {
     file,
     name,
@@ -49,7 +50,7 @@ function releasedLesson(name: string, file: string, path: string): ReleasedLesso
     editableIds: STILL_RUNNING[name] ?? code.map(({ id }) => id),
     isRewritten: name in STILL_RUNNING,
     codeAfterUpdate(editedIds) {
-      const [base, mine] = [1, 2].map(() => readNotebook(path));
+      const [base, mine] = [1, 2].map(() => JSON.parse(text));
       for (const cell of mine.cells) {
         if (editedIds.includes(cell.id))
           cell.source.unshift('// The learner has edited this cell.\n');

@@ -2,35 +2,44 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cellsOf, lessons, readNotebook, tasksOf } from './cells';
+import { needsShipped } from '../shipped';
 
-test('at least nine core lessons have a task, which ends with its check', () => {
+test('at least nine core lessons have a task, which ends with its check', needsShipped(), () => {
   const tasks = lessons.filter(({ optional }) => !optional).flatMap(({ file }) => tasksOf(file));
   assert.ok(tasks.length >= 9, `There are only ${tasks.length} tasks.`);
   for (const { stub } of tasks) assert.match(stub, /\nawait check[A-Z]\w+\(\w+\)$/);
 });
 
-test('the manifest has a time for the task of exactly those lessons that have a task or a puzzle', () => {
-  for (const { file, taskMinutes } of lessons) {
-    const isHandsOn = cellsOf(readNotebook(file)).some(
-      ({ isCode, source }) => isCode && /notAttempted\(|findTheRace\(/.test(source),
-    );
-    assert.equal(Boolean(taskMinutes), isHandsOn, file);
-  }
-});
+test(
+  'the manifest has a time for the task of exactly those lessons that have a task or a puzzle',
+  needsShipped(),
+  () => {
+    for (const { file, taskMinutes } of lessons) {
+      const isHandsOn = cellsOf(readNotebook(file)).some(
+        ({ isCode, source }) => isCode && /notAttempted\(|findTheRace\(/.test(source),
+      );
+      assert.equal(Boolean(taskMinutes), isHandsOn, file);
+    }
+  },
+);
 
-test("a prediction's result is folded, and its explanation begins the next cell", () => {
-  for (const { file } of lessons) {
-    const cells = cellsOf(readNotebook(file));
-    cells.forEach(({ id, source, hidesOutput }, i) => {
-      if (source.includes('**Right.**')) {
-        const result = cells.slice(i).find(({ isCode }) => isCode);
-        assert.ok(result?.hidesOutput, `The result after ${id} in ${file} is visible.`);
-      }
-      // Only a first paragraph is hidden together with a folded result.
-      if (hidesOutput) {
-        assert.ok(!cells[i + 1].isCode, `${id} in ${file} has no explanation.`);
-        assert.match(cells[i + 1].source, /^[^#<|]/, `${id} in ${file} has no explanation.`);
-      }
-    });
-  }
-});
+test(
+  "a prediction's result is folded, and its explanation begins the next cell",
+  needsShipped(),
+  () => {
+    for (const { file } of lessons) {
+      const cells = cellsOf(readNotebook(file));
+      cells.forEach(({ id, source, hidesOutput }, i) => {
+        if (source.includes('**Right.**')) {
+          const result = cells.slice(i).find(({ isCode }) => isCode);
+          assert.ok(result?.hidesOutput, `The result after ${id} in ${file} is visible.`);
+        }
+        // Only a first paragraph is hidden together with a folded result.
+        if (hidesOutput) {
+          assert.ok(!cells[i + 1].isCode, `${id} in ${file} has no explanation.`);
+          assert.match(cells[i + 1].source, /^[^#<|]/, `${id} in ${file} has no explanation.`);
+        }
+      });
+    }
+  },
+);

@@ -1,11 +1,10 @@
 // A reader may run a lesson's code against a server that has data.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { manifest } from '../../manifest';
+import { needsShipped, NOTEBOOKS, shipped } from '../shipped';
 
-test('no cell that a reader might copy empties a Redis server', () => {
-  for (const file of manifest.flatMap(({ file, solution }) => [file, solution ?? []].flat())) {
-    assert.doesNotMatch(readFileSync(file, 'utf8'), /flush(db|all)/i, file);
+test('no cell that a reader might copy empties a Redis server', needsShipped(), () => {
+  for (const file of NOTEBOOKS) {
+    assert.doesNotMatch(shipped(file), /flush(db|all)/i, file);
   }
 });

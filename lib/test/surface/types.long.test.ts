@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
-import { compileRelease, FIRST_RELEASE, RECENT_RELEASES } from '../release';
+import { compileRelease, CURRENT_RELEASE, FIRST_RELEASE, needsHistory } from '../release';
 import { compareTypes } from './compare-types';
 
 /** The public modules are browser.ts, page.ts, and the index.ts of lib and of each directory but tests. */
@@ -16,12 +16,19 @@ function changesSince(commit: string): string[] {
   return compareTypes(modules.map((file) => [join(dist, file), resolve('lib/dist', file)]));
 }
 
-for (const commit of RECENT_RELEASES) {
-  test(`every name and type of release ${commit} is unchanged, apart from additions`, () => {
-    assert.deepEqual(changesSince(commit), []);
-  });
-}
+// Each release passed this test against the one before it, so it stands for the earlier ones too.
+test(
+  'every name and type of the latest release is unchanged, apart from additions',
+  needsHistory,
+  () => {
+    assert.deepEqual(changesSince(CURRENT_RELEASE), []);
+  },
+);
 
-test('the only change of a type since the first release is the documented one', () => {
-  assert.deepEqual(changesSince(FIRST_RELEASE), ['World.always has become optional.']);
-});
+test(
+  'the only change of a type since the first release is the documented one',
+  needsHistory,
+  () => {
+    assert.deepEqual(changesSince(FIRST_RELEASE), ['World.always has become optional.']);
+  },
+);

@@ -41,7 +41,8 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
 
   before(async () => {
     hub = new Hub();
-    await hub.start(2);
+    // images.long.test.ts shares a course from nothing. Here, .venv needs a Python that students can read.
+    await hub.start(2, () => hub.shared.copyPackages('node_modules'));
     [first, second] = hub.students;
     browser = await launchBrowser();
   });

@@ -64,7 +64,7 @@ export class Hub {
   private readonly processes: ChildProcess[] = [];
 
   /** Installs the hub, shares the committed course as the guide describes, and starts the hub. */
-  async start(studentCount: number): Promise<void> {
+  async start(studentCount: number, beforeSharing = () => {}): Promise<void> {
     // Without this, an interrupted run would leave its Unix users behind.
     for (const signal of ['SIGINT', 'SIGTERM']) {
       process.once(signal, () => this.stop().finally(() => process.exit(1)));
@@ -76,6 +76,7 @@ export class Hub {
     this.repository.sh('git diff --cached --quiet || git commit -qm "Add the course"');
     // Some administrators have a strict umask, and the installation has to be readable nevertheless.
     this.root.sh('mkdir -m 755 opt home && umask 077 && git clone -q git/lease-lab opt/lease-lab');
+    beforeSharing();
     this.share();
     for (let number = 1; number <= studentCount; number++) this.addStudent();
     await this.serveRepository();

@@ -34,6 +34,7 @@ test("after the dev container's command, nothing is left to install", (t) => {
   const { root, course } = cleanClone(t);
   const data = root.at('jupyter').path;
   course.env.JUPYTER_DATA_DIR = data;
+  course.copyPackages('node_modules', '.venv');
   course.sh(JSON.parse(course.read('.devcontainer/devcontainer.json')).updateContentCommand);
 
   const { ok, checks } = JSON.parse(course.npm('doctor', '--json'));

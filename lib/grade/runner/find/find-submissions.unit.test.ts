@@ -1,40 +1,18 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, symlinkSync, truncateSync } from 'node:fs';
 import path from 'node:path';
-import test, { type TestContext } from 'node:test';
+import test from 'node:test';
 import { EXERCISES } from '../cells';
 import { findSubmissions } from './find-submissions';
 import { parseNotebook } from '../read-notebook';
-import {
-  committed,
-  directoryWith,
-  exercise1,
-  type Files,
-  FORMAT_1,
-  FORMAT_2,
-  notebookOf,
-  zipOf,
-} from '../test/fixtures';
+import { directoryWith, exercise1, notebookOf, zipOf } from '../test/fixtures';
+import { search, testRecognition } from '../test/search';
+import { needsShipped, shipped } from '../../../test/shipped';
 
 const answers = exercise1();
 const lesson = notebookOf('1 + 1');
-const solution = committed('HEAD', EXERCISES[0].solution!);
-
-async function search(t: TestContext, files: Files, change = (_directory: string) => {}) {
-  const directory = directoryWith(t, files);
-  const scratch = directoryWith(t, {});
-  change(directory);
-  const { found, leftOut } = await findSubmissions([{ path: directory, label: '.' }], scratch);
-  return {
-    scratch,
-    rows: found.map((each) =>
-      'error' in each ? `${each.notebook}: ${each.error}` : each.notebook,
-    ),
-    leftOut: leftOut.map(({ label, reason }) => `${label}: ${reason}`),
-    warned: found.filter((each) => 'warning' in each).map(({ notebook }) => notebook),
-    staged: found.flatMap((each) => ('error' in each ? [] : each.directory)),
-  };
-}
+const needsSolution = needsShipped([EXERCISES[0].solution!]);
+const solution = () => shipped(EXERCISES[0].solution!);
 
 /** Changes the unpacked size that a zip's first entries declare. */
 function declaring(zip: Buffer, ...sizes: number[]) {
@@ -87,7 +65,7 @@ test('everything in a folder gets a row, or is named as left out', async (t) => 
   ]);
 });
 
-test('of a clone, only the exercises are graded', async (t) => {
+test('of a clone, only the exercises are graded', needsSolution, async (t) => {
   const { rows, leftOut } = await search(t, {
     'ann/README.md': '',
     'ann/exercises/1.ipynb': answers,
@@ -95,11 +73,9 @@ test('of a clone, only the exercises are graded', async (t) => {
     'ann/notebooks/02-a-lease.ipynb': '{ half',
     'ann/notebooks/moved.ipynb': answers,
     'ann/node_modules/x/1.ipynb': answers,
-    'ann/solutions/1.ipynb': solution,
-    'ann/solutions/first.ipynb': committed(FORMAT_1, EXERCISES[0].solution!),
-    'ann/solutions/second.ipynb': committed(FORMAT_2, EXERCISES[0].solution!),
+    'ann/solutions/1.ipynb': solution(),
     'bo.zip': zipOf({
-      'main/solutions/1.ipynb': solution,
+      'main/solutions/1.ipynb': solution(),
       'main/notebooks/02-a-lease.ipynb': lesson,
     }),
   });
@@ -112,76 +88,60 @@ test('of a clone, only the exercises are graded', async (t) => {
   ]);
 });
 
-test("a student's own work is found among the solutions and the lessons", async (t) => {
-  const { rows, leftOut } = await search(t, {
-    'ann/exercises/1.ipynb': answers,
-    [`ann/${EXERCISES[0].solution}`]: answers,
-    'bo/notebooks/01-my-answers.ipynb': answers,
-    'bo/solutions/1.ipynb': solution,
-    'bo/solutions/mine.ipynb': answers,
-  });
-  assert.deepEqual(rows, [
-    'ann/exercises/1.ipynb',
-    `ann/${EXERCISES[0].solution}`,
-    'bo/notebooks/01-my-answers.ipynb',
-    'bo/solutions/mine.ipynb',
-  ]);
-  assert.deepEqual(leftOut, ["bo/solutions/1.ipynb: the course's solutions"]);
-});
+test(
+  "a student's own work is found among the solutions and the lessons",
+  needsSolution,
+  async (t) => {
+    const { rows, leftOut } = await search(t, {
+      'ann/exercises/1.ipynb': answers,
+      [`ann/${EXERCISES[0].solution}`]: answers,
+      'bo/notebooks/01-my-answers.ipynb': answers,
+      'bo/solutions/1.ipynb': solution(),
+      'bo/solutions/mine.ipynb': answers,
+    });
+    assert.deepEqual(rows, [
+      'ann/exercises/1.ipynb',
+      `ann/${EXERCISES[0].solution}`,
+      'bo/notebooks/01-my-answers.ipynb',
+      'bo/solutions/mine.ipynb',
+    ]);
+    assert.deepEqual(leftOut, ["bo/solutions/1.ipynb: the course's solutions"]);
+  },
+);
 
-test("a solution's answers and explanations give it away, but its title and grade don't", async (t) => {
-  const { cells } = parseNotebook(solution);
-  const withCells = (...added: unknown[]) =>
-    JSON.stringify({ cells: [...added, ...parseNotebook(answers).cells] });
-  const copyOf = (id: string) => ({ ...cells.find((cell) => cell.id === id), id: 'pasted' });
-  const { rows, warned } = await search(t, {
-    'answer.ipynb': withCells(copyOf('ts-const-scenario1-ending')),
-    'explanation.ipynb': withCells(copyOf('md-of-the-560-orderings-with-two-pauses-54')),
-    'grade.ipynb': withCells(
-      copyOf('md-your-grade'),
-      copyOf('ts-import-grade-from-lib-await-grade-1'),
-    ),
-    'stripped.ipynb': JSON.stringify({ cells: cells.map((cell) => ({ ...cell, metadata: {} })) }),
-    'title.ipynb': withCells({ cell_type: 'markdown', source: '# Solution 1 · My answers' }),
-  });
-  assert.deepEqual(rows, [
-    'answer.ipynb',
-    'explanation.ipynb',
-    'grade.ipynb',
-    "stripped.ipynb: it is the course's solution instead of the exercise. Hand in the notebook from exercises/",
-    'title.ipynb',
-  ]);
-  assert.deepEqual(warned, ['answer.ipynb', 'explanation.ipynb']);
-});
+test(
+  "a solution's answers and explanations give it away, but its title and grade don't",
+  needsSolution,
+  async (t) => {
+    const { cells } = parseNotebook(solution());
+    const withCells = (...added: unknown[]) =>
+      JSON.stringify({ cells: [...added, ...parseNotebook(answers).cells] });
+    const copyOf = (id: string) => ({ ...cells.find((cell) => cell.id === id), id: 'pasted' });
+    const { rows, warned } = await search(t, {
+      'answer.ipynb': withCells(copyOf('ts-const-scenario1-ending')),
+      'explanation.ipynb': withCells(copyOf('md-of-the-560-orderings-with-two-pauses-54')),
+      'grade.ipynb': withCells(
+        copyOf('md-your-grade'),
+        copyOf('ts-import-grade-from-lib-await-grade-1'),
+      ),
+      'stripped.ipynb': JSON.stringify({ cells: cells.map((cell) => ({ ...cell, metadata: {} })) }),
+      'title.ipynb': withCells({ cell_type: 'markdown', source: '# Solution 1 · My answers' }),
+    });
+    assert.deepEqual(rows, [
+      'answer.ipynb',
+      'explanation.ipynb',
+      'grade.ipynb',
+      "stripped.ipynb: it is the course's solution instead of the exercise. Hand in the notebook from exercises/",
+      'title.ipynb',
+    ]);
+    assert.deepEqual(warned, ['answer.ipynb', 'explanation.ipynb']);
+  },
+);
 
-test('every solution is recognised without its metadata', async (t) => {
-  for (const commit of ['HEAD', FORMAT_2]) {
-    for (const exercise of EXERCISES) {
-      const { cells } = parseNotebook(committed(commit, exercise.solution!));
-      const stripped = JSON.stringify({ cells: cells.map((cell) => ({ ...cell, metadata: {} })) });
-      const { leftOut } = await search(t, {
-        'exercises/a.ipynb': answers,
-        'solutions/a.ipynb': stripped,
-      });
-      assert.deepEqual(
-        leftOut,
-        ["solutions: the course's solutions"],
-        `${commit} ${exercise.number}`,
-      );
-    }
-  }
-});
+testRecognition('today', shipped, needsShipped());
 
-test('no exercise of format 2 or 3 is taken for a solution', async (t) => {
-  const files = ['HEAD', FORMAT_2].flatMap((commit) =>
-    EXERCISES.map(({ file }) => [`${commit}/${file}`, committed(commit, file)]),
-  );
-  const { staged, warned } = await search(t, Object.fromEntries(files));
-  assert.deepEqual([staged.length, warned], [8, []]);
-});
-
-test('a solution that was handed in by mistake gets no points', async (t) => {
-  const files = { 'ann.ipynb': solution, 'solutions/1.ipynb': solution };
+test('a solution that was handed in by mistake gets no points', needsSolution, async (t) => {
+  const files = { 'ann.ipynb': solution(), 'solutions/1.ipynb': solution() };
   const { rows } = await search(t, files);
   assert.equal(rows.length, 2);
   for (const row of rows) assert.match(row, /it is the course's solution/);
@@ -350,24 +310,4 @@ test('a notebook that imports too much is refused', async (t) => {
   assert.deepEqual(rows, [
     "a.ipynb: the size of the files that it imports is 51 MB, which exceeds the grader's limit of 50 MB",
   ]);
-});
-
-test('format 1 gets no grade, but the command that grades it', async (t) => {
-  for (const { solution } of EXERCISES) {
-    const { rows } = await search(t, { 'my work.ipynb': committed(FORMAT_1, solution!) });
-    assert.match(rows[0], /format 1.*npm run legacy -- grade 'my work.ipynb'$/);
-  }
-});
-
-test('a kept copy is left out, and one of format 1 names that command too', async (t) => {
-  const { rows, leftOut } = await search(t, {
-    'a.kept-1.ipynb': committed(FORMAT_1, EXERCISES[0].file),
-    'b.kept-1.ipynb': answers,
-    'c.kept-1.ipynb': '{ half',
-  });
-  assert.deepEqual(rows, []);
-  assert.deepEqual(
-    leftOut.map((line) => line.includes('npm run legacy')),
-    [true, false, false],
-  );
 });

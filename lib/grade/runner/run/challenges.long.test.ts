@@ -1,13 +1,15 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import test, { type TestContext } from 'node:test';
-import { RECENT_RELEASES } from '../../../test/release';
+import { describe, test, type TestContext } from 'node:test';
+import groupBy from 'lodash/groupBy';
+import { needsHistory, RECENT_RELEASES, released } from '../../../test/release';
+import { shipped } from '../../../test/shipped';
 import { mergeNotebook } from '../../../course/update/merge-notebook.mjs';
 import { challengeOf, solutionOf } from '../../test/challenge-cells';
 import { EXERCISES } from '../cells';
-import { gradeNotebook, type NotebookGrade } from './notebook';
+import { codeCells, gradeNotebook, type NotebookGrade } from './notebook';
 import { type Notebook, parseNotebook } from '../read-notebook';
-import { committed, directoryWith, exercise1 } from '../test/fixtures';
+import { directoryWith, exercise1 } from '../test/fixtures';
 
 function gradeOf(t: TestContext, notebook: Notebook | string): Promise<NotebookGrade> {
   const text = typeof notebook === 'string' ? notebook : JSON.stringify(notebook);
@@ -42,7 +44,7 @@ test('nothing in a challenge changes a grade or its messages', async (t) => {
 });
 
 test("a challenge doesn't make an untouched exercise count as attempted", async (t) => {
-  const untouched = () => parseNotebook(committed('HEAD', EXERCISES[2].file));
+  const untouched = () => parseNotebook(shipped(EXERCISES[2].file));
   const source = 'function assign() { for (;;); }\nassign();';
   assert.deepEqual(
     await gradeOf(t, withChallenge(untouched(), source)),
@@ -61,20 +63,30 @@ test("an answer's cell is still graded if it also runs a challenge's check", asy
   assert.equal((await gradeOf(t, notebook)).points, 3);
 });
 
-for (const release of RECENT_RELEASES) {
+describe('an exercise that was solved in a release', needsHistory, () => {
   for (const { number, file, solution } of EXERCISES) {
-    test(`exercise ${number}, solved in release ${release}, keeps full marks after an update`, async (t) => {
-      const read = (commit: string, name: string) => JSON.parse(committed(commit, name));
-      const answers = parseNotebook(committed(release, solution!)).cells;
-      const mine = read(release, file);
-      for (const cell of mine.cells) {
-        if (cell.cell_type === 'code')
-          cell.source = answers.find(({ id }) => id === cell.id)!.source;
+    const afterUpdate = RECENT_RELEASES.map((release) => {
+      const answers = parseNotebook(released(release, solution!)).cells;
+      const [base, mine] = [1, 2].map(() => parseNotebook(released(release, file)));
+      for (const cell of mine.cells.filter(({ cell_type }) => cell_type === 'code')) {
+        cell.source = answers.find(({ id }) => id === cell.id)!.source;
       }
-      const { notebook, notes } = mergeNotebook(read(release, file), mine, read('HEAD', file));
-      assert.deepEqual(notes, []);
-      const { points, of } = await gradeOf(t, JSON.stringify(notebook));
-      assert.equal(points, of);
+      return { release, ...mergeNotebook(base, mine, parseNotebook(shipped(file))) };
     });
+    // Releases whose answers lead to the same code share one grade.
+    const byCode = groupBy(afterUpdate, ({ notebook }) =>
+      codeCells(JSON.stringify(notebook)).join('\0'),
+    );
+    for (const same of Object.values(byCode)) {
+      const releases = same.map(({ release }) => release).join(' or ');
+      test(`exercise ${number} of ${releases} keeps full marks after an update`, async (t) => {
+        assert.deepEqual(
+          same.flatMap(({ notes }) => notes),
+          [],
+        );
+        const { points, of } = await gradeOf(t, same[0].notebook);
+        assert.equal(points, of);
+      });
+    }
   }
-}
+});

@@ -1,5 +1,33 @@
-import { FORMAT_2 } from '../test/fixtures';
-import { testSolved } from '../test/releases';
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import test from 'node:test';
+import { FORMAT_2, needsHistory, released } from '../../../test/release';
+import { needsShipped, shipped } from '../../../test/shipped';
+import { EXERCISES } from '../cells';
+import { isAttempted } from '../export/report';
+import { directoryWith, runGrade } from '../test/fixtures';
+import { gradeNotebook } from './notebook';
 
-testSolved(FORMAT_2, ['2', '3', '4']);
-testSolved('HEAD', ['1', '2', '3', '4']);
+const POINTS: Record<string, number> = { 1: 10, 2: 14, 3: 16, 4: 11 };
+
+for (const { number, solution } of EXERCISES) {
+  for (const [version, read, needs] of [
+    ['format 2', (file: string) => released(FORMAT_2, file), needsHistory],
+    ['today', shipped, needsShipped([solution!])],
+  ] as const) {
+    test(`exercise ${number} of ${version}, solved, gets full marks`, needs, (t) => {
+      const directory = directoryWith(t, { 'a.ipynb': read(solution!) });
+      const { rows, stdout, status } = runGrade(directory, ['--json', 'a.ipynb']);
+      const [{ points, of }] = rows();
+      assert.deepEqual([points, of, status], [POINTS[number], POINTS[number], 0], stdout);
+    });
+  }
+}
+
+for (const { number, file } of EXERCISES) {
+  test(`exercise ${number} isn't attempted as shipped`, needsShipped([file]), async (t) => {
+    const directory = directoryWith(t, { 'a.ipynb': shipped(file) });
+    const grade = await gradeNotebook(path.join(directory, 'a.ipynb'));
+    assert.equal(isAttempted(grade), false, JSON.stringify(grade));
+  });
+}

@@ -8,19 +8,8 @@ import { LIBRARY_ROOT } from '../../../root';
 import { EXERCISES } from '../cells';
 import { grade as gradeExercise } from '../grade';
 import { gradeNotebook } from './notebook';
-import { isAttempted } from '../export/report';
-import { committed, directoryWith, exercise1, FORMAT_2, notebookOf } from '../test/fixtures';
-import { testSolved } from '../test/releases';
-
-testSolved(FORMAT_2, ['1']);
-
-for (const { number, file } of EXERCISES) {
-  test(`exercise ${number} isn't attempted as shipped`, async (t) => {
-    const directory = directoryWith(t, { 'a.ipynb': committed('HEAD', file) });
-    const grade = await gradeNotebook(path.join(directory, 'a.ipynb'));
-    assert.equal(isAttempted(grade), false, JSON.stringify(grade));
-  });
-}
+import { directoryWith, exercise1, notebookOf } from '../test/fixtures';
+import { needsShipped, shipped } from '../../../test/shipped';
 
 test('gradeNotebook can be handed to map', async (t) => {
   const file = path.join(directoryWith(t, { 'a.ipynb': exercise1() }), 'a.ipynb');
@@ -78,14 +67,18 @@ test('a solution grades the exercise beside it, also where the library is elsewh
   assert.match((await gradeExercise('1')).text, /2 of 10 points/);
 });
 
-test('a grade begins with the result, and then says how long ago the file was saved', async (t) => {
-  const file = enterWorkingCopy(t, committed('HEAD', EXERCISES[0].file));
-  const savedAt = new Date(Date.now() - 3.5 * 3_600_000);
-  utimesSync(file, savedAt, savedAt);
-  const { text } = await gradeExercise('1');
-  assert.match(text, /^exercises\/1-what.*not attempted yet/);
-  assert.match(text, /saved 3 hours earlier\.[^]*File > Save All/);
-});
+test(
+  'a grade begins with the result, and then says how long ago the file was saved',
+  needsShipped([EXERCISES[0].file]),
+  async (t) => {
+    const file = enterWorkingCopy(t, shipped(EXERCISES[0].file));
+    const savedAt = new Date(Date.now() - 3.5 * 3_600_000);
+    utimesSync(file, savedAt, savedAt);
+    const { text } = await gradeExercise('1');
+    assert.match(text, /^exercises\/1-what.*not attempted yet/);
+    assert.match(text, /saved 3 hours earlier\.[^]*File > Save All/);
+  },
+);
 
 test('an exercise that is saved during its grade is graded again', async (t) => {
   const server = createServer().listen(0, '127.0.0.1');

@@ -6,9 +6,12 @@ import { EXERCISES } from '../cells';
 import { gradeNotebook, type NotebookGrade } from './notebook';
 import { jsonRow } from '../export/output';
 import { report } from '../export/report';
-import { committed, directoryWith } from '../test/fixtures';
+import { directoryWith } from '../test/fixtures';
+import { shipped } from '../../../test/shipped';
+import { FORMAT_2, needsHistory, released } from '../../../test/release';
+import { testWrittenAnswers } from '../test/written-answers';
 
-const blank = committed('HEAD', EXERCISES[1].file);
+const blank = shipped(EXERCISES[1].file);
 
 function gradeOf(t: TestContext, notebook: string): Promise<NotebookGrade> {
   return gradeNotebook(path.join(directoryWith(t, { 'a.ipynb': notebook }), 'a.ipynb'));
@@ -27,5 +30,7 @@ test("an answer from the course's pages is in the JSON and the report, and stays
 });
 
 test('the other exercises have no written answers', async (t) => {
-  assert.equal('writtenAnswers' in (await gradeOf(t, committed('HEAD', EXERCISES[0].file))), false);
+  assert.equal('writtenAnswers' in (await gradeOf(t, shipped(EXERCISES[0].file))), false);
 });
+
+testWrittenAnswers(2, (file) => released(FORMAT_2, file), needsHistory);

@@ -1,6 +1,6 @@
 import { zipSync } from 'fflate';
 import mapValues from 'lodash/mapValues';
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -9,16 +9,7 @@ import { LIBRARY_ROOT } from '../../../root';
 
 export type Files = Record<string, string | Uint8Array>;
 
-export const FORMAT_1 = '3f904b6';
-export const FORMAT_2 = '11eaa0b';
 export const COMMAND = path.join(LIBRARY_ROOT, 'lib/dist/course/commands/grade.js');
-
-/** Runs git in the course's directory, and returns its output. */
-export const git = (...args: string[]) =>
-  execFileSync('git', args, { cwd: LIBRARY_ROOT, encoding: 'utf8' });
-
-/** Returns a file as it was committed, without any answers that a learner has written into it. */
-export const committed = (commit: string, file: string) => git('show', `${commit}:./${file}`);
 
 /** Returns the JSON of a notebook with these code cells. */
 export const notebookOf = (...sources: string[]) =>

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import test from 'node:test';
-import { LIBRARY_ROOT } from '../../../root';
+import { needsPostgres } from '../../../test/needs';
+import { needsShipped, shipped } from '../../../test/shipped';
 import { notAttempted, SetupError } from '../../checks/question';
 import { checkFencedRead } from '../fenced-read';
 import { checkPublish } from '../publish';
@@ -46,11 +45,17 @@ test("a connection that fails during the statement isn't blamed on the answer", 
   await assert.rejects(checkFencedRead(answer), SetupError);
 });
 
-test('a release that is safe only on one connection fails on a real server', () =>
-  assertVerdict(checkUnlock, ...SQL_TASKS.unlock.wrong.at(-1)!));
+test('a release that is safe only on one connection fails on a real server', needsPostgres, () =>
+  assertVerdict(checkUnlock, ...SQL_TASKS.unlock.wrong.at(-1)!),
+);
 
-test('the release is checked against the table and the function of lesson 12', () => {
-  const file = join(LIBRARY_ROOT, 'notebooks/12-where-tokens-come-from.ipynb');
-  const cells: { source: string[] }[] = JSON.parse(readFileSync(file, 'utf8')).cells;
-  assert.ok(cells.some(({ source }) => source.join('').includes(LOCKS_SCHEMA)));
-});
+const LESSON = 'notebooks/12-where-tokens-come-from.ipynb';
+
+test(
+  'the release is checked against the table and the function of lesson 12',
+  needsShipped([LESSON]),
+  () => {
+    const cells: { source: string[] }[] = JSON.parse(shipped(LESSON)).cells;
+    assert.ok(cells.some(({ source }) => source.join('').includes(LOCKS_SCHEMA)));
+  },
+);

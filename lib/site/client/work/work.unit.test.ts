@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { readCourse } from '../../build/notebook';
-import { git, releasedFiles } from '../../test/addresses';
+import { needsShipped, shippedCourse } from '../../../test/shipped';
+import { FakeStorage, tabOn } from '../../test/fake-storage';
 import { gradedSource } from '../course';
 import { Draft, draftKey, DRAFTS, migrateDrafts, savedDrafts } from './drafts';
 import { fingerprintOf } from './fingerprint';
@@ -10,21 +11,6 @@ import { withDrafts } from './notebook-file';
 import { Store } from './store';
 import { countSolved, TaskMark } from './task-marks';
 
-class FakeStorage extends Map<string, string> {
-  isFull = false;
-  get length() {
-    return this.size;
-  }
-  key = (index: number) => [...this.keys()][index];
-  getItem = (key: string) => this.get(key) ?? null;
-  removeItem = (key: string) => void this.delete(key);
-  setItem(key: string, value: string) {
-    if (this.isFull) throw new Error('quota exceeded');
-    this.set(key, value);
-  }
-}
-
-const tabOn = (storage: FakeStorage) => new Store(() => storage, 'lease-lab /');
 const draftOn = (storage: FakeStorage) =>
   new Draft(tabOn(storage), draftKey('exercises/1', 'a'), 'stub');
 
@@ -84,26 +70,6 @@ test('an emptied cell stays empty, and a damaged record counts as none', () => {
   }
 });
 
-test('a draft of any cell of release 0.1.0 gets back the imports that its page hid', () => {
-  let withImports = 0;
-  for (const file of releasedFiles().filter((each) => !each.startsWith('solutions'))) {
-    const name = file.replace('.ipynb', '');
-    for (const cell of JSON.parse(git('show', `11eaa0b:${file}`)).cells) {
-      const source = cell.source.join('').trimEnd();
-      if (cell.cell_type !== 'code' || source.startsWith('await check(')) continue;
-      const visible = source.replace(/^(import [^;]*? from '\.\.\/lib';\s*)+/, '');
-      if (visible !== source) withImports += 1;
-      const record = JSON.stringify({ [cell.id]: `${visible} // mine` });
-      const store = tabOn(new FakeStorage([[`lease-lab /${name}.html`, record]]));
-      migrateDrafts(store);
-      const on = (original: string) => new Draft(store, draftKey(name, cell.id), original);
-      assert.equal(on(source).text, `${source} // mine`);
-      assert.deepEqual([on(source).isOutdated, on('changed').isOutdated], [false, true]);
-    }
-  }
-  assert.ok(withImports > 20);
-});
-
 test('an old draft stays until its copy is saved, and never replaces a newer one', () => {
   const old = ['lease-lab /exercises/1', '{"a":"old"}'] as const;
   const storage = Object.assign(new FakeStorage([old]), { isFull: true });
@@ -155,16 +121,25 @@ test('a mark depends on the cells that its answer uses, and on no other', () => 
   }
 });
 
-test('in the exercises and solutions, no cell below a check takes its mark away', () => {
-  for (const { cells } of readCourse().filter(({ kind }) => kind !== 'lesson')) {
-    const code = cells.filter(({ type }) => type === 'code');
-    const sources = code.map(({ source }) => gradedSource(source));
-    for (const [i, { question }] of code.entries()) {
-      if (!question) continue;
-      assert.equal(fingerprintOf(i, sources), fingerprintOf(i, sources.slice(0, i + 1)), question);
+test(
+  'in the exercises and solutions, no cell below a check takes its mark away',
+  needsShipped(),
+  () => {
+    process.chdir(shippedCourse());
+    for (const { cells } of readCourse().filter(({ kind }) => kind !== 'lesson')) {
+      const code = cells.filter(({ type }) => type === 'code');
+      const sources = code.map(({ source }) => gradedSource(source));
+      for (const [i, { question }] of code.entries()) {
+        if (!question) continue;
+        assert.equal(
+          fingerprintOf(i, sources),
+          fingerprintOf(i, sources.slice(0, i + 1)),
+          question,
+        );
+      }
     }
-  }
-});
+  },
+);
 
 test('a task counts as solved only with the text, the cells above and the checks that passed', () => {
   Object.assign(globalThis, { TASKS_HASH: 'first' });
