@@ -23,7 +23,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the tests read earlier releases
+          fetch-depth: 0 # the long tests read earlier releases
       # The files belong to the runner's user, and the tests ignore git's global configuration.
       - run: git config --system safe.directory '*'
       - run: .ci/run
@@ -33,8 +33,6 @@ jobs:
     runs-on: macos-latest
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 24
