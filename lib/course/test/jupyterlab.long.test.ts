@@ -11,7 +11,7 @@ const lab = new JupyterLab();
 before(() => needsBrowser.skip || lab.start());
 after(() => lab.stop());
 
-// jupyterlab.test.ts uses the light theme. No assertion depends on the theme, so each lesson runs only once here.
+// first-lesson.long.test.ts uses the light theme. No assertion depends on the theme, so each lesson runs only once here.
 for (const { kind, number } of manifest) {
   if (kind === 'lesson') testLesson(lab, number, 'JupyterLab Dark');
 }
@@ -131,8 +131,11 @@ async function openPredictions(name: string): Promise<void> {
   await lab.open(`notebooks/${name}`);
 }
 
+/** A reload may restore a notebook that was closed just before it, so this looks only in the current one. */
 const explanation = (id: string) =>
-  lab.page.getByText(`The ${id} explanation.`).and(lab.page.locator('p'));
+  lab.page.locator('.jp-NotebookPanel:not(.lm-mod-hidden) p', {
+    hasText: `The ${id} explanation.`,
+  });
 
 async function isExplained(id: string): Promise<boolean> {
   await explanation(id).waitFor({ state: 'attached' });
