@@ -1,10 +1,12 @@
 // These tests are slow because each of them starts a kernel of its own.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { resolve } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { childrenOf, processes } from '../real/test/processes';
+import { ownTmpdir } from '../real/test/temporary';
 import { startKernel } from './test/kernel';
 
 test("when TypeScript's server has exited, the kernel warns once and still runs cells", async (t) => {
@@ -85,3 +87,28 @@ async function until(condition: () => boolean): Promise<void> {
 }
 
 const isRunning = (pid: number) => processes().some((each) => each.pid === pid);
+
+test('a kernel that ran out of memory says so after its restart', async (t) => {
+  const own = await startKernel({ env: { NODE_OPTIONS: '--max-old-space-size=100' } });
+  t.after(own.close);
+  await own.crash("const all: string[][] = []; for (;;) all.push(new Array(1_000).fill('x'));");
+  assert.match((await own.run('1')).output, /^The kernel ran out of memory .*\n1$/);
+});
+
+test('the kernel exits with a message if it does not support the signature scheme', (t) => {
+  const file = join(ownTmpdir(t), 'connection.json');
+  writeFileSync(file, JSON.stringify({ key: 'secret', signature_scheme: 'hmac-unknown' }));
+  const args = [join(__dirname, 'main.js'), file];
+  const { status, stderr } = spawnSync(process.execPath, args, {
+    encoding: 'utf8',
+    timeout: 30_000,
+  });
+  assert.match(stderr, /can't sign messages with the signature_scheme "hmac-unknown"/);
+  assert.equal(status, 1);
+});
+
+test("the kernel follows Jupyter's messaging specification", () => {
+  const file = resolve(__dirname, '../../kernel/test/messaging.py');
+  const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });
+  assert.equal(status, 0, stderr);
+});

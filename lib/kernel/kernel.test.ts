@@ -1,11 +1,6 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { ownTmpdir } from '../real/test/temporary';
 import { CELLS } from './test/cells';
-import { ENDLESS_CELLS } from './test/endless-cells';
 import { startKernel } from './test/kernel';
 
 let kernel: Awaited<ReturnType<typeof startKernel>>;
@@ -83,16 +78,6 @@ test("printing doesn't use a cell's fake timers", async () => {
   assert.match(output, /^begun\n/);
 });
 
-test('a loop that prints or displays is cut once, and Stop still ends it', async () => {
-  await kernel.run("const { display } = await import('tslab');");
-  for (const show of ['console.log', 'display.text']) {
-    const { output } = await kernel.runAndStop(`for (;;) ${show}('still trying');`, 'the limit');
-    assert.equal(output.match(/reached the limit/g).length, 1);
-    assert.ok(output.length < 201_000, `It showed ${output.length} characters.`);
-    assert.equal((await kernel.run("console.log('next')")).output, 'next\n');
-  }
-});
-
 test('a UTF-8 character may be split across writes, on each stream separately', async () => {
   const { output } = await kernel.run(`for (const byte of Buffer.from('é✓🔒')) {
     process.stdout.write(Uint8Array.of(byte));
@@ -111,45 +96,4 @@ test('an incomplete UTF-8 character is reported in the cell that wrote it', asyn
 
 test('a write uses the encoding that it is given', async () => {
   assert.equal((await kernel.run("void process.stdout.write('c3a9', 'hex')")).output, 'é');
-});
-
-describe('the stop button ends a cell and keeps all names', () => {
-  for (const [name, code] of Object.entries(ENDLESS_CELLS)) {
-    test(name, async () => {
-      await kernel.run('const kept = 1;');
-      await kernel.runAndStop(`const own = 2; ${code}`);
-      assert.deepEqual(await kernel.run('kept + own'), { status: 'ok', output: '3' });
-    });
-  }
-});
-
-test('a package that was loading when its cell was stopped is loaded anew', async () => {
-  const file = JSON.stringify(resolve(__dirname, '../../kernel/test/slow-package.cjs'));
-  await kernel.runAndStop(`await import(${file})`, 'begun');
-  assert.equal((await kernel.run(`(await import(${file})).isLoaded`)).output, 'true');
-});
-
-test('a kernel that ran out of memory says so after its restart', async (t) => {
-  const own = await startKernel({ env: { NODE_OPTIONS: '--max-old-space-size=100' } });
-  t.after(own.close);
-  await own.crash("const all: string[][] = []; for (;;) all.push(new Array(1_000).fill('x'));");
-  assert.match((await own.run('1')).output, /^The kernel ran out of memory .*\n1$/);
-});
-
-test('the kernel exits with a message if it does not support the signature scheme', (t) => {
-  const file = join(ownTmpdir(t), 'connection.json');
-  writeFileSync(file, JSON.stringify({ key: 'secret', signature_scheme: 'hmac-unknown' }));
-  const args = [join(__dirname, 'main.js'), file];
-  const { status, stderr } = spawnSync(process.execPath, args, {
-    encoding: 'utf8',
-    timeout: 30_000,
-  });
-  assert.match(stderr, /can't sign messages with the signature_scheme "hmac-unknown"/);
-  assert.equal(status, 1);
-});
-
-test("the kernel follows Jupyter's messaging specification", () => {
-  const file = resolve(__dirname, '../../kernel/test/messaging.py');
-  const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });
-  assert.equal(status, 0, stderr);
 });

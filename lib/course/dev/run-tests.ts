@@ -14,6 +14,7 @@ import { command, type Values } from '../commands/command.mjs';
 import {
   closingLine,
   detailsIn,
+  isLong,
   type Scope,
   selectTests,
   skipLine,
@@ -40,6 +41,12 @@ const TEST_FILE = [
 
 /** A job can take a gigabyte of memory, and with more at once the slowest job decides the time anyway. */
 const MAX_JOBS_AT_ONCE = 8;
+
+/**
+ * Only long tests download anything, so a download that has failed isn't tried again for each job.
+ * With a company's certificates, each of the many Node processes would start a tenth of a second later.
+ */
+const WITHOUT_DOWNLOADS = { LEASE_LAB_OFFLINE: '1', NODE_EXTRA_CA_CERTS: undefined };
 
 interface Job {
   name: string;
@@ -109,7 +116,7 @@ function jobs(scope: Scope, words: string[]): Job[] {
     .filter((file) => !file.startsWith('lib/dist/'));
   const tests = selectTests(sources.toSorted(), scope, words).map((file) => ({
     name: file,
-    run: () => run([...TEST_FILE, file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js')]),
+    run: () => runTestFile(file),
   }));
   if (tests.length === 0) {
     const areElsewhere = selectTests(sources, 'all', words).length > 0;
@@ -129,6 +136,11 @@ function jobs(scope: Scope, words: string[]): Job[] {
   return [...(scope === 'all' ? [lint] : []), ...notebooks, ...tests];
 }
 
+function runTestFile(file: string): Promise<Ended> {
+  const compiled = file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js');
+  return run([...TEST_FILE, compiled], '.', isLong(file) ? {} : WITHOUT_DOWNLOADS);
+}
+
 /** Compares a shipped lesson, or a solution and its exercise, with a fresh run. */
 async function checkNotebook({ number, file, solution }: ManifestEntry): Promise<Ended> {
   // That module looks for the servers when it is loaded, which has to be after their installation.
@@ -142,8 +154,7 @@ async function checkNotebook({ number, file, solution }: ManifestEntry): Promise
     return { output: `${skipLine(skip)}\n${closing}`, exitCode: 0 };
   }
   const make = ['python', 'lib/course/make.py', '--check', number];
-  // A download that has failed once isn't tried again for each notebook.
-  const { output, exitCode } = await run(make, shippedCourse(), { LEASE_LAB_OFFLINE: '1' });
+  const { output, exitCode } = await run(make, shippedCourse(), WITHOUT_DOWNLOADS);
   const isPartial = tallyOf(output, exitCode).skipped > 0;
   const reason = isPartial && needsOfNotebook(file).skip;
   return { output: reason ? `${skipLine(reason)}\n${output}` : output, exitCode };

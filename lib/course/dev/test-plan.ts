@@ -4,6 +4,8 @@ export type Scope = 'unit' | 'default' | 'all';
 
 const LONG = '.long.test.ts';
 
+export const isLong = (file: string): boolean => file.endsWith(LONG);
+
 export interface Tally {
   passed: number;
   failed: number;
@@ -18,7 +20,7 @@ export function selectTests(files: string[], scope: Scope, words: string[]): str
   const tests = files.filter((file) =>
     file.endsWith(scope === 'unit' ? '.unit.test.ts' : '.test.ts'),
   );
-  if (words.length === 0) return tests.filter((file) => scope === 'all' || !file.endsWith(LONG));
+  if (words.length === 0) return tests.filter((file) => scope === 'all' || !isLong(file));
   return tests.filter((file) =>
     words.some((word) => file.includes(word) || file.replace(LONG, '.test.ts').includes(word)),
   );
@@ -69,7 +71,6 @@ export const SLOWEST = [
   'course/test/package.long',
   'kernel/plain-tslab.long',
   'solutions/4-',
-  'course/test/jupyterlab.test',
   'kernel/kernel.test',
   'runner/run/notebook.test',
   'solutions/2-',
@@ -80,7 +81,7 @@ export const SLOWEST = [
 export function slowestFirst<Job extends { name: string }>(jobs: Job[]): Job[] {
   const rank = ({ name }: Job): number => {
     const index = SLOWEST.findIndex((part) => name.includes(part));
-    const kind = name.endsWith(LONG) ? 0 : name.endsWith('.unit.test.ts') ? 2 : 1;
+    const kind = isLong(name) ? 0 : name.endsWith('.unit.test.ts') ? 2 : 1;
     return index >= 0 ? index : SLOWEST.length + kind;
   };
   return jobs.toSorted((one, other) => rank(one) - rank(other));

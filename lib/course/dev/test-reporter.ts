@@ -2,6 +2,7 @@
 // our closing line, all of which run-tests.ts reads.
 import { existsSync, readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
+import { isAbsolute } from 'node:path';
 import type { TestEvent } from 'node:test/reporters';
 import { inspect } from 'node:util';
 import { closingLine, skipLine, type Tally } from './test-plan';
@@ -25,7 +26,7 @@ export = async function* report(events: AsyncIterable<TestEvent>): AsyncGenerato
     if (data.details.type !== 'suite') tally[type === 'test:pass' ? 'passed' : 'failed'] += 1;
     if (type === 'test:fail') yield describeFailure(data.name, data.details.error);
   }
-  if (printed) yield `${withSourceLines(printed).trimEnd()}\n`;
+  if (printed) yield `${withSourceLines(withoutNodeFrames(printed)).trimEnd()}\n`;
   yield `${closingLine(tally)}\n`;
 };
 
@@ -34,10 +35,14 @@ function describeFailure(name: string, wrapper: Error & { failureType?: string }
   if (wrapper.failureType === 'subtestsFailed') return '';
   const { cause = wrapper } = wrapper;
   const text = typeof cause === 'string' ? cause : inspect(cause);
-  const ownFrames = text.replace(/^ +at .*\bnode:.*?( \{)?$\n?/gm, (_, brace) =>
-    brace ? '{\n' : '',
-  );
-  return `✗ ${name}\n${withSourceLines(ownFrames).trimEnd().replace(/^/gm, '  ')}\n`;
+  // A file that has crashed is reported as a test whose name is the compiled file's path.
+  if (isAbsolute(name) && name.endsWith('.test.js'))
+    return `✗ The file failed outside its tests (${text}).\n`;
+  return `✗ ${name}\n${withSourceLines(withoutNodeFrames(text)).trimEnd().replace(/^/gm, '  ')}\n`;
+}
+
+function withoutNodeFrames(text: string): string {
+  return text.replace(/^ +at .*\bnode:.*?( \{)?$\n?/gm, (_, brace) => (brace ? '{\n' : ''));
 }
 
 /** Replaces each position in lib/dist with the position in the source. */

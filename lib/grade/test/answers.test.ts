@@ -3,11 +3,13 @@ import path from 'node:path';
 import test from 'node:test';
 import { LIBRARY_ROOT } from '../../root';
 import { pageQuestions } from '../questions/check';
+import { exercise1 } from '../questions/exercise-1';
 import { judgeCells } from '../runner/run/judge-cells';
 import { answers } from './answers';
 import { IMPORTS, judged, modelOf, testModelAndWrongAnswers, needsSolutions } from './test-answers';
 
-for (const question of pageQuestions) testModelAndWrongAnswers(question);
+// The answers to the later exercises take longer to check, so they are in answers.long.test.ts.
+for (const question of exercise1) testModelAndWrongAnswers(question);
 
 test('a grade says what the checks say', needsSolutions, async () => {
   const asked = pageQuestions.filter(({ id }) => id.startsWith('2.'));

@@ -33,12 +33,12 @@ const OLD_REDIS = `[ "$1" = --version ] && exec echo 'Redis server v=7.0.15 sha=
 
 test('tests that need a missing server are counted as skipped, with one line for each server', (t) => {
   const course = courseWith(t);
-  const words = ['servers/server.test', 'test/bullmq.test', 'test/sql-tasks.test'];
+  const words = ['servers/server.test', 'test/bullmq.test'];
   const { status, stdout } = course.attempt('node', RUN_TESTS, '--no-skips', ...words);
   const summary = stdout.split('\n\n').at(-1)!;
-  assert.match(summary, /^1 skipped: Redis is missing: run `npm run offline`/m);
+  assert.match(summary, /^3 skipped: Redis is missing: run `npm run offline`/m);
   assert.match(summary, /^3 skipped: PostgreSQL is missing: run `npm run offline`/m);
-  assert.match(summary, /With --no-skips.*\n\d+ passed, 0 failed, 4 skipped\n$/);
+  assert.match(summary, /With --no-skips.*\n\d+ passed, 0 failed, 6 skipped\n$/);
   assert.equal(status, 1);
   course.run('node', RUN_TESTS, 'test/bullmq.test');
 });

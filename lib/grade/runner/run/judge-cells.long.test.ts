@@ -67,3 +67,25 @@ test('a notebook whose whole time is used up gets no grade', async () => {
     /runs for more than 15 minutes/,
   );
 });
+
+test('whatever a cell or an answer does costs only its own question', async () => {
+  const said = await judged(
+    [
+      'process.exit(); const scenario1 = 1;',
+      'await 0; for (;;); const scenario2 = 1;',
+      'const scenario3: string = 1;',
+      'const scenario4 = { get finalBalance() { return process.exit(); } };',
+      "throw new Error('\\x1b[2J 2 ** 3 ' + 'x'.repeat(1e6)); const myOrdering = 1;",
+      'class FencedAccount { read( }',
+      "const refutation = 'AAAPBBBBA';",
+    ],
+    2_000,
+  );
+  assert.match(said[0], /^failed in 1: Cell 1, .* ended the grading process/);
+  assert.match(said[1], /^failed in 2: Cell 2, .* didn't finish within 2 s/);
+  assert.match(said[2], /^failed in 3: .*line 1: Type 'number' is not assignable/);
+  assert.equal(said[3], 'failed in 4: Your code ended the grading process.');
+  assert.match(said[4], /^failed in 5: .*`Error: 2 \*\* 3 x{1,300}…`$/);
+  assert.match(said[5], /^failed in 6: .*SyntaxError: line 1/);
+  assert.match(said[6], /^passed/);
+});

@@ -1,3 +1,4 @@
+// CI also runs this file on the newest Node and Python, so it is separate from the other lessons' tests.
 import { after, before } from 'node:test';
 import { needsBrowser } from '../../test/needs';
 import { JupyterLab } from './jupyterlab';
