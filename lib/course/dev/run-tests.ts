@@ -15,6 +15,7 @@ import {
   closingLine,
   detailsIn,
   isLong,
+  isUnit,
   type Scope,
   selectTests,
   skipLine,
@@ -32,12 +33,10 @@ npm test -- --no-skips   fails if a test is skipped, for example because a progr
 
 const OPTIONS = { unit: 'boolean', all: 'boolean', 'no-skips': 'boolean' } as const;
 
-const TEST_FILE = [
-  process.execPath,
-  '--test',
-  '--test-reporter=./lib/dist/course/dev/test-reporter.js',
-  '--test-timeout=3600000', // This limit applies to a whole file, and the slowest takes minutes.
-];
+const NODE = [process.execPath, '--test-reporter=./lib/dist/course/dev/test-reporter.js'];
+
+/** With these, a second process watches the file. Its limit applies to the whole file, which can take minutes. */
+const WATCHED = ['--test', '--test-timeout=3600000'];
 
 /** A job can take a gigabyte of memory, and with more at once the slowest job decides the time anyway. */
 const MAX_JOBS_AT_ONCE = 8;
@@ -138,7 +137,9 @@ function jobs(scope: Scope, words: string[]): Job[] {
 
 function runTestFile(file: string): Promise<Ended> {
   const compiled = file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js');
-  return run([...TEST_FILE, compiled], '.', isLong(file) ? {} : WITHOUT_DOWNLOADS);
+  // Most unit tests end sooner than a second process would start.
+  const options = isUnit(file) ? [] : WATCHED;
+  return run([...NODE, ...options, compiled], '.', isLong(file) ? {} : WITHOUT_DOWNLOADS);
 }
 
 /** Compares a shipped lesson, or a solution and its exercise, with a fresh run. */

@@ -6,6 +6,8 @@ const LONG = '.long.test.ts';
 
 export const isLong = (file: string): boolean => file.endsWith(LONG);
 
+export const isUnit = (file: string): boolean => file.endsWith('.unit.test.ts');
+
 export interface Tally {
   passed: number;
   failed: number;
@@ -66,13 +68,21 @@ export function detailsIn(output: string): string {
  */
 export const SLOWEST = [
   'hub/test/hub.long',
+  'site/test/every-page.long',
   'course/test/jupyterlab.long',
+  'kernel/plain-tslab.long',
   'course/test/earlier-releases.long',
   'course/test/package.long',
-  'kernel/plain-tslab.long',
+  'site/test/pages-in-full.long',
+  'course/test/company.long',
+  'grade/test/answers.long',
+  'test/lessons/edited.long',
+  'site/test/exercises.long',
+  'hub/test/images.long',
+  'site/test/tasks.long',
+  'test/surface/commands.long',
   'solutions/4-',
   'kernel/kernel.test',
-  'runner/run/notebook.test',
   'solutions/2-',
   'solutions/3-',
 ];
@@ -81,7 +91,7 @@ export const SLOWEST = [
 export function slowestFirst<Job extends { name: string }>(jobs: Job[]): Job[] {
   const rank = ({ name }: Job): number => {
     const index = SLOWEST.findIndex((part) => name.includes(part));
-    const kind = isLong(name) ? 0 : name.endsWith('.unit.test.ts') ? 2 : 1;
+    const kind = isLong(name) ? 0 : isUnit(name) ? 2 : 1;
     return index >= 0 ? index : SLOWEST.length + kind;
   };
   return jobs.toSorted((one, other) => rank(one) - rank(other));

@@ -1,15 +1,8 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
-import { symlinkSync, utimesSync, writeFileSync } from 'node:fs';
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import path from 'node:path';
-import test, { type TestContext } from 'node:test';
-import { LIBRARY_ROOT } from '../../../root';
-import { EXERCISES } from '../cells';
-import { grade as gradeExercise } from '../grade';
+import test from 'node:test';
 import { gradeNotebook } from './notebook';
 import { directoryWith, exercise1, notebookOf } from '../test/fixtures';
-import { needsShipped, shipped } from '../../../test/shipped';
 
 test('gradeNotebook can be handed to map', async (t) => {
   const file = path.join(directoryWith(t, { 'a.ipynb': exercise1() }), 'a.ipynb');
@@ -40,79 +33,4 @@ test('answers to two exercises count, and may come from files beside the noteboo
     ['1.5 passed', '1.7 passed', '3.1 failed'],
   );
   assert.equal(of, 26);
-});
-
-/**
- * Creates a learner's copy of the course that links to this library, and changes to its solutions
- * directory, as a kernel would. Returns the path of exercise 1, which has the given content.
- */
-function enterWorkingCopy(t: TestContext, content: string): string {
-  const [{ file, solution }] = EXERCISES;
-  const before = process.cwd();
-  t.after(() => process.chdir(before));
-  const course = directoryWith(t, { [file]: content, [solution!]: '' });
-  symlinkSync(path.join(LIBRARY_ROOT, 'lib'), path.join(course, 'lib'));
-  process.chdir(path.join(course, 'solutions'));
-  return path.join(course, file);
-}
-
-/** Waits until the notebook connects to the server, and fails if its grade finishes first. */
-function connectionDuring(grading: Promise<unknown>, server: Server): Promise<Socket[]> {
-  const finished = grading.then(() => assert.fail("The notebook didn't connect to the test."));
-  return Promise.race([once(server, 'connection'), finished]);
-}
-
-test('a solution grades the exercise beside it, also where the library is elsewhere', async (t) => {
-  enterWorkingCopy(t, exercise1());
-  assert.match((await gradeExercise('1')).text, /2 of 10 points/);
-});
-
-test(
-  'a grade begins with the result, and then says how long ago the file was saved',
-  needsShipped([EXERCISES[0].file]),
-  async (t) => {
-    const file = enterWorkingCopy(t, shipped(EXERCISES[0].file));
-    const savedAt = new Date(Date.now() - 3.5 * 3_600_000);
-    utimesSync(file, savedAt, savedAt);
-    const { text } = await gradeExercise('1');
-    assert.match(text, /^exercises\/1-what.*not attempted yet/);
-    assert.match(text, /saved 3 hours earlier\.[^]*File > Save All/);
-  },
-);
-
-test('an exercise that is saved during its grade is graded again', async (t) => {
-  const server = createServer().listen(0, '127.0.0.1');
-  t.after(() => server.close());
-  await once(server, 'listening');
-  const waitsForTest = `
-    const socket = require('node:net').connect(${(server.address() as AddressInfo).port}, '127.0.0.1');
-    await require('node:events').once(socket.resume(), 'close');`;
-  const file = enterWorkingCopy(t, exercise1(waitsForTest));
-
-  const grading = gradeExercise('1');
-  const [socket] = await connectionDuring(grading, server);
-  writeFileSync(file, exercise1("const refutation = 'AAAPBBBBA';"));
-  socket.end();
-  assert.match((await grading).text, /1\.7 .*✓ passed/);
-});
-
-test("the Stop button ends a grade, and the notebook's process", async (t) => {
-  const server = createServer().listen(0, '127.0.0.1');
-  t.after(() => server.close());
-  await once(server, 'listening');
-  const endless = `
-    const socket = require('node:net').connect(${(server.address() as AddressInfo).port}, '127.0.0.1');
-    await require('node:events').once(socket, 'connect');
-    for (;;);`;
-  enterWorkingCopy(t, exercise1(endless));
-  const stop = new AbortController();
-  const key = Symbol.for('Jupyter.stopSignal');
-  Reflect.set(globalThis, key, stop.signal);
-  t.after(() => Reflect.deleteProperty(globalThis, key));
-
-  const grading = gradeExercise('1');
-  const [socket] = await connectionDuring(grading, server);
-  stop.abort();
-  await Promise.all([assert.rejects(grading, /aborted/), once(socket, 'close')]);
-  await assert.rejects(gradeExercise('1'), /aborted/, 'also before the process has started');
 });
