@@ -30,7 +30,7 @@ export const needsHistory = {
     const commits = COMMITS.map((commit) => `${commit}^{commit}`);
     const { status } = spawnSync('git', ['rev-parse', ...commits], { cwd: LIBRARY_ROOT });
     if (status === 0 && existsSync(join(LIBRARY_ROOT, '.git'))) return false;
-    return "This copy lacks the git history with the course's releases. Run `git fetch --unshallow` in a shallow clone, or else use a full clone of the course.";
+    return "This copy has no git history that includes the course's releases. If it is a shallow clone, run `git fetch --unshallow`. Otherwise, clone the course.";
   },
 };
 

@@ -44,7 +44,7 @@ export function needsShipped(files: string[] = NOTEBOOKS): { skip: string | fals
   const lost = files.find((file) => !findShipped(file));
   if (!lost) return { skip: false };
   return {
-    skip: `${lost} has changed, and its shipped version can't be found. To test it, run the tests in a new copy of the course, or run \`npm run make\` if you are its author.`,
+    skip: `${lost} has changed, and its shipped version can't be found. Run the tests in a fresh copy of the course or, if you maintain the course, run \`npm run make\`.`,
   };
 }
 

@@ -58,10 +58,10 @@ await command({
 /** @param {Finding[]} checks @param {boolean} isTried */
 function conclusion(checks, isTried) {
   if (checks.some(({ stops }) => stops)) {
-    return "The course can't run yet. Fix the faults, from the top.";
+    return "The course can't run yet. Fix the faults above, starting with the first.";
   }
   if (!isTried) {
-    return "JupyterLab and the kernel weren't tried, because lib has to be compiled first. Run npm start, and then run this command again.";
+    return "JupyterLab and the kernel weren't tested, because lib has to be compiled first. Run npm start, and then run this command again.";
   }
   const blocked = checks.flatMap(({ blocks = [] }) => blocks);
   if (blocked.length === 0) return 'The course can run.';

@@ -66,7 +66,7 @@ export function tryKernel(shared) {
  * @returns {Promise<string | undefined>}
  */
 export async function tryServer(program, shared) {
-  process.env.LEASE_LAB_OFFLINE = '1'; // Otherwise, the system's program would be replaced by a download.
+  process.env.LEASE_LAB_OFFLINE = '1'; // Otherwise, the course would download the program instead of using the system's.
   const { startRedis, startPostgres } = loadServerModule(program, shared);
   try {
     const server = await (startRedis ?? startPostgres)();

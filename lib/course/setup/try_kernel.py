@@ -19,7 +19,7 @@ def note_problem(message: dict[str, Any]) -> None:
     content = message["content"]
     if message["msg_type"] == "error":
         problems.append(content["evalue"])
-    elif content.get("name") == "stderr":  # The kernel says there that it can't check types.
+    elif content.get("name") == "stderr":  # The kernel warns on stderr if it can't check types.
         problems.append(content["text"].strip())
 
 

@@ -105,7 +105,7 @@ function updateFrom(named) {
  */
 function describeSource(source) {
   const withoutLogin = source.replace(/\/\/\S*@/, '//');
-  return `It was compared with ${withoutLogin}. If that is only your own copy, name the course's repository: npm run update -- URL`;
+  return `It was compared with ${withoutLogin}. If that is your own copy, update from the original repository: npm run update -- URL`;
 }
 
 /**
