@@ -317,3 +317,12 @@ test("a template's copy is told that it was compared with its owner's repository
   assert.ok(output.includes(`compared with ${root.path}/own.`), output);
   assert.match(output, /npm run update -- URL\n$/);
 });
+
+test('a shallow clone that git refuses as a source is named as the cause', (t) => {
+  const { root, course, mine } = courses(t);
+  mine.sh('rm -rf .git; git init -q; git add .; git commit -qm Mine');
+  root.run('git', 'clone', '-q', '--depth=1', `file://${course.path}`, 'shallow');
+  const { status, stderr } = mine.attempt('node', MAIN, '../shallow');
+  assert.equal(status, 1);
+  assert.match(stderr, /shallow is a shallow clone.*git fetch --unshallow/);
+});

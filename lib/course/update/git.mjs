@@ -65,7 +65,12 @@ export function fetchCommit(source, options) {
   const parts = existsSync(source) ? null : /^(.*)#([^#]+)$/.exec(source);
   const [, url = source, branch = 'HEAD'] = parts ?? [];
   git(['fetch', '--quiet', '--', url, branch], options);
-  return git(['rev-parse', 'FETCH_HEAD^{commit}'], options);
+  const commit = tryGit(['rev-parse', 'FETCH_HEAD^{commit}'], options);
+  if (commit) return commit;
+  // Git reports success but fetches nothing if the source's history has a gap that it can't fill.
+  throw new Error(
+    `${url} is a shallow clone, from which git can't fetch. Run \`git fetch --unshallow\` there, or name another source.`,
+  );
 }
 
 /**
