@@ -58,8 +58,8 @@ function hasInstaller(): boolean {
 /** Returns the reason why nothing can be installed, or `undefined` if an installation may succeed. */
 export function obstacleToInstalling(): string | undefined {
   if (process.platform === 'win32') return 'on Windows, the servers need WSL';
-  if (process.env.LEASE_LAB_OFFLINE) return 'LEASE_LAB_OFFLINE is set';
-  if (!hasInstaller()) return 'only a course that is set up downloads servers';
+  if (process.env.LEASE_LAB_OFFLINE) return 'LEASE_LAB_OFFLINE is set, so unset it first';
+  if (!hasInstaller()) return "the course hasn't been set up yet";
   if (existsSync(join(LIBRARY_ROOT, SHARED_RELEASE)) && !isWritable(VENV)) {
     return `the shared installation is read-only, so its administrator has to run \`npm run share\` again in ${LIBRARY_ROOT}`;
   }

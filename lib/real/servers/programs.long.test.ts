@@ -165,7 +165,7 @@ test('LEASE_LAB_OFFLINE prevents downloads, and --json names what is missing', a
   const { offline, downloads } = scratchCourse(t);
   const run = await offline({ LEASE_LAB_OFFLINE: '1' }, ['--json', 'etcd', 'zookeeper']);
   const { missing } = JSON.parse(run.stdout);
-  assert.match(missing.etcd, /LEASE_LAB_OFFLINE is set/);
+  assert.match(missing.etcd, /LEASE_LAB_OFFLINE is set, so unset it first/);
   assert.match(missing.zookeeper, /^ZooKeeper is missing: .*apt install zookeeper/);
   assert.deepEqual([run.code, run.stderr, downloads()], [0, '', []]);
 });
