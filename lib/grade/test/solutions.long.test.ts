@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { FORMAT_2, needsHistory, released } from '../../test/release';
+import { needsShipped, shipped } from '../../test/shipped';
 import { EXERCISES } from '../runner/cells';
 import { assertEveryAnswer, python, testExercises } from './exercise-maker';
 
 const read = (file: string) => released(FORMAT_2, file);
 
 testExercises(2, read, needsHistory);
+testExercises(3, shipped, needsShipped());
 
 test('a mark without its partner is refused', needsHistory, () => {
   const text = read(EXERCISES[0].solution!).replace('// END SOLUTION', '');

@@ -3,11 +3,8 @@ import test from 'node:test';
 import { needsShipped, shipped } from '../../test/shipped';
 import { EXERCISES } from '../runner/cells';
 import { codeCells } from '../runner/run/notebook';
-import { testExercises } from './exercise-maker';
 
 const needs = needsShipped(EXERCISES.flatMap(({ file, solution }) => [file, solution!]));
-
-testExercises(3, shipped, needs);
 
 for (const { number, file, solution } of EXERCISES) {
   test(`solution ${number} begins with the grade, and shows no answer and no mark`, needs, () => {
