@@ -9,7 +9,7 @@
  * @typedef {{ requestExecute(content: object, disposeOnDone?: boolean, metadata?: object): unknown }} Kernel
  * @typedef {{ session: { kernel: Kernel | null } | null, kernelChanged: Signal<unknown> }} SessionContext
  * @typedef {{ dirty: boolean, defaultKernelName: string, cells: Iterable<CellModel>, sharedModel: { ydoc: { on(event: 'update', listener: () => void): void } } }} Model
- * @typedef {{ path: string, ready: Promise<void>, isDisposed: boolean, model: Model, sessionContext: SessionContext, save(): Promise<void>, saveState: Signal<string> }} Context
+ * @typedef {{ path: string, ready: Promise<void>, isDisposed: boolean, model: Model, sessionContext: SessionContext, save(): Promise<void> }} Context
  * @typedef {{ context?: Context, content?: { activeCell?: { headingCollapsed?: boolean } | null } }} Tab
  * @typedef {{ execute(id: string, args?: object): Promise<unknown>, isToggled(id: string): boolean }} Commands
  * @typedef {{ currentWidget: Tab | null, currentChanged: Signal<unknown> }} Shell
@@ -95,6 +95,34 @@ function sendCodeOfAllCells({ shell }) {
 }
 
 /**
+ * If two saves overlap, JupyterLab takes the first for a change by another program. Autosave and
+ * Ctrl+S don't wait for a save that is under way, so we make every save wait for the previous one.
+ *
+ * @param {App} app
+ */
+function saveInTurn({ docRegistry }) {
+  forEachPanel(docRegistry, (_, context) => {
+    if (Object.hasOwn(context, 'save')) return; // Another view of this notebook is already open.
+    const { model } = context;
+    const saveNow = context.save.bind(context);
+    const save = async () => {
+      if (context.isDisposed) return;
+      const sent = model.toString();
+      await saveNow();
+      // JupyterLab marks the notebook as saved even if it was edited in the meantime.
+      if (!context.isDisposed && model.toString() !== sent) model.dirty = true;
+    };
+    let queue = Promise.resolve();
+    context.save = () => {
+      // A failure also cancels the waiting saves, which would only repeat its dialog.
+      const turn = (queue = queue.then(save));
+      turn.catch(() => queue === turn && (queue = Promise.resolve()));
+      return turn;
+    };
+  });
+}
+
+/**
  * A grade reads the saved exercise. A short autosave interval would leave a gap, so we save a
  * notebook when the reader leaves its tab or the window.
  *
@@ -102,20 +130,12 @@ function sendCodeOfAllCells({ shell }) {
  */
 function saveOnLeaving({ commands, shell }) {
   forEachNotebook(shell, (context) => {
-    // If two saves overlap, JupyterLab takes the first for a change by another program.
-    let isSaving = false;
-    let isWanted = false;
     let isCurrent = true;
     const save = () => {
-      isWanted = isSaving;
-      if (isSaving || context.isDisposed || !context.model.dirty || !isOurs(context)) return;
+      if (context.isDisposed || !context.model.dirty || !isOurs(context)) return;
       if (!commands.isToggled('docmanager:toggle-autosave')) return;
       context.save().catch(() => {}); // JupyterLab has already shown the error in a dialog.
     };
-    context.saveState.connect((_, state) => {
-      isSaving = state === 'started';
-      if (state === 'completed' && isWanted) save();
-    });
     shell.currentChanged.connect(() => {
       if (isCurrent) save();
       isCurrent = shell.currentWidget?.context === context;
@@ -194,6 +214,7 @@ function labelSolutions({ docRegistry }) {
 
 const plugins = [
   sendCodeOfAllCells,
+  saveInTurn,
   saveOnLeaving,
   skipFoldedAnswers,
   hideExplanations,

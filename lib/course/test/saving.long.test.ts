@@ -1,0 +1,119 @@
+// Saves a notebook in a real JupyterLab, while the test holds back the server's replies.
+import assert from 'node:assert/strict';
+import { after, before, describe, test, type TestContext } from 'node:test';
+import type { Route } from 'playwright-core';
+import { needsBrowser } from '../../test/needs';
+import { JupyterLab } from './jupyterlab';
+import { Directory, notebookOf, textOf } from './scratch';
+
+declare const window: any; // in the page
+
+describe('saving in JupyterLab', needsBrowser, () => {
+  const lab = new JupyterLab();
+  const course = new Directory(lab.folder);
+  before(async () => {
+    await lab.start();
+    await lab.page.setViewportSize({ width: 1280, height: 900 });
+  });
+  after(() => lab.stop());
+
+  /** Opens a new notebook with one cell, `mine`, and returns its path. */
+  async function openNotebook(t: TestContext, name: string): Promise<string> {
+    const file = `notebooks/${name}.ipynb`;
+    const metadata = { kernelspec: { name: 'tslab', display_name: 'TypeScript' } };
+    course.write({ [file]: textOf({ ...notebookOf({ mine: '// empty' }), metadata }) });
+    await lab.open(file);
+    // The kernel adds its language to the notebook, which mustn't count as the test's edit.
+    await lab.page.waitForFunction(
+      () =>
+        window.jupyterapp.shell.currentWidget.model.getMetadata('language_info')?.file_extension,
+    );
+    t.after(async () => {
+      await lab.page.unrouteAll();
+      for (const button of await dialog().locator('.jp-mod-reject').all()) await button.click();
+      await lab.close();
+    });
+    return file;
+  }
+
+  /** Starts a save, and returns its request, which stays unanswered until the test answers it. */
+  async function startSave(file: string): Promise<Route> {
+    let hold: ((route: Route) => void) | undefined;
+    const held = new Promise<Route>((resolve) => (hold = resolve));
+    await lab.page.route(`**/api/contents/${file}?*`, (route) => {
+      if (route.request().method() !== 'PUT' || !hold) return route.fallback();
+      hold(route);
+      hold = undefined;
+    });
+    await requestSave();
+    return held;
+  }
+
+  const requestSave = () =>
+    lab.page.evaluate(() => {
+      const saving = window.jupyterapp.shell.currentWidget.context.save();
+      (window.saves ??= []).push(saving.catch(() => {}));
+    });
+
+  const dialog = () => lab.page.locator('.jp-Dialog');
+
+  /** Waits for the requested saves, and fails if one of them opens a dialog instead of ending. */
+  async function untilSaved(): Promise<void> {
+    await lab.page.evaluate(() => {
+      window.haveEnded = false;
+      void Promise.all(window.saves.splice(0)).then(() => (window.haveEnded = true));
+    });
+    await lab.page.waitForFunction(
+      () => window.haveEnded || window.document.querySelector('.jp-Dialog'),
+    );
+    assert.deepEqual(await dialog().allInnerTexts(), []);
+  }
+
+  const isDirty = () =>
+    lab.page.evaluate(() => window.jupyterapp.shell.currentWidget.context.model.dirty);
+
+  test('an edit that is made during a save stays marked as unsaved', async (t) => {
+    const file = await openNotebook(t, 'edited');
+    await lab.type('mine', '// first');
+    const request = await startSave(file);
+    await lab.type('mine', '// second');
+    await request.fallback();
+    await untilSaved();
+    assert.deepEqual([course.cells(file).mine, await isDirty()], ['// first', true]);
+
+    await requestSave();
+    await untilSaved();
+    assert.deepEqual([course.cells(file).mine, await isDirty()], ['// second', false]);
+  });
+
+  test('a save that overlaps another raises no dialog, and the later text wins', async (t) => {
+    const file = await openNotebook(t, 'overlapping');
+    await lab.type('mine', '// first');
+    const request = await startSave(file);
+    const response = await request.fetch(); // The file has changed, but JupyterLab hasn't been told.
+    await lab.type('mine', '// second');
+    await requestSave();
+    // This request takes the same path as the second save's, if that save doesn't wait.
+    await lab.page.evaluate((path) => window.jupyterapp.serviceManager.contents.get(path), file);
+    await request.fulfill({ response });
+    await untilSaved();
+    assert.deepEqual([course.cells(file).mine, await isDirty()], ['// second', false]);
+  });
+
+  test('a failed save shows one error, keeps the edit, and can be repeated', async (t) => {
+    const file = await openNotebook(t, 'failed');
+    await lab.type('mine', '// first');
+    const request = await startSave(file);
+    await requestSave();
+    await request.fulfill({ status: 500, json: { message: 'No space left on device' } });
+    await dialog().getByText('No space left on device').waitFor();
+    await dialog().getByRole('button').last().click();
+    await dialog().waitFor({ state: 'detached' });
+    await untilSaved();
+    assert.deepEqual([course.cells(file).mine, await isDirty()], ['// empty', true]);
+
+    await requestSave();
+    await untilSaved();
+    assert.deepEqual([course.cells(file).mine, await isDirty()], ['// first', false]);
+  });
+});
