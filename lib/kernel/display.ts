@@ -4,6 +4,7 @@ import type { KernelMessage } from '@jupyterlab/services';
 
 /** One output in several formats. It maps each MIME type to a text or, for a JSON type, to an object. */
 export type Bundle = Record<string, string | { [key: string]: Json }>;
+export type Metadata = Record<string, Json>;
 type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 
 /** An output that a cell displays while it runs. */
@@ -20,6 +21,21 @@ export async function bundleOf(value: unknown): Promise<Bundle> {
   const display: unknown = Object(value)[DISPLAY];
   if (typeof display !== 'function') return { 'text/plain': inspect(value) };
   return encodeBundle(await display.call(value));
+}
+
+/** A value can give its output metadata, with a method under this key that returns an object. */
+const METADATA = Symbol.for('Jupyter.metadata');
+
+/**
+ * Returns the metadata for the output that displays a cell's value.
+ *
+ * @param code is passed to the value's method. It has the trimmed source of the cell, and then of
+ *   every cell that defined a value which the cell reads.
+ */
+export function metadataOf(value: unknown, code: string[]): Metadata {
+  const metadata: unknown = Object(value)[METADATA];
+  if (typeof metadata !== 'function') return {};
+  return JSON.parse(JSON.stringify({ ...metadata.call(value, code) }));
 }
 
 /** Jupyter's protocol requires binary data in base64, and JSON as an object instead of a string. */

@@ -19,6 +19,7 @@ import type {
   Output,
   Reply,
   Request,
+  RunCell,
   ToMain,
 } from './messages';
 import type { DeclaredName } from './names';
@@ -114,9 +115,10 @@ export class Executor {
       this.#publish({ type: 'stream', content: { name: 'stderr', text: `${this.#notice}\n` } });
       this.#notice = undefined;
     }
-    const { data, error } = await this.#run(cell, isCounted ? `cell ${execution_count}` : 'cell');
+    const title = isCounted ? `cell ${execution_count}` : 'cell';
+    const { data, metadata = {}, error } = await this.#run(cell, title);
     if (data) {
-      this.#publish({ type: 'execute_result', content: { data, metadata: {}, execution_count } });
+      this.#publish({ type: 'execute_result', content: { data, metadata, execution_count } });
     }
     if (error) this.#publish({ type: 'error', content: error });
     return { data, error };
@@ -166,17 +168,23 @@ export class Executor {
       return { error: obstacle ?? STOPPED };
     }
 
-    const { data, error, shared, defined } = await this.#runInMainThread(title, compiled);
+    const code = this.#history.codeBehind(cell, outline);
+    const { shared, defined, ...outcome } = await this.#runInMainThread({
+      type: 'run',
+      title,
+      compiled,
+      code,
+    });
     // A console has no cell to fix, so the names that its input didn't reach keep their values.
     this.#history.record(cell, cell.cellId ? outline : { ...outline, declares: defined }, defined);
     // A cell that threw has declared only some of its names.
     const isDeclared = ({ name, kind }: DeclaredName) => kind === 'type' || shared.includes(name);
     await this.types.keep(source, compiled.names.filter(isDeclared));
-    return { data, error };
+    return outcome;
   }
 
   /** A cell in an endless loop can't print a warning itself, so this thread shows one if a ping gets no reply. */
-  async #runInMainThread(title: string, compiled: CompiledCell): Promise<CellEnded> {
+  async #runInMainThread(run: RunCell): Promise<CellEnded> {
     const warning = new ProgressLine((output) => this.#publish(output));
     this.#awaitsPong = false;
     const pings = setInterval(() => {
@@ -185,7 +193,7 @@ export class Executor {
       this.#awaitsPong = true;
       this.main.postMessage({ type: 'ping' } satisfies ToMain);
     }, PING_EVERY_MS);
-    this.main.postMessage({ type: 'run', title, compiled } satisfies ToMain);
+    this.main.postMessage(run);
     const ended = await new Promise<CellEnded>((resolve) => (this.#onEnded = resolve));
     clearInterval(pings);
     warning.remove();

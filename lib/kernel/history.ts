@@ -90,6 +90,15 @@ export class History {
     return this.#latest.get(cellId)?.declares ?? [];
   }
 
+  /** Returns the trimmed source of a cell, and of the cells that defined the values which it reads. */
+  codeBehind({ source }: CellRequest, outline: Outline): string[] {
+    const sources = [...this.#namesReadBy(outline)].flatMap((name) => {
+      const origin = this.#origins.get(name);
+      return origin && !origin.imports.includes(name) ? origin.source : [];
+    });
+    return [...new Set([source, ...sources].map((text) => text.trim()))];
+  }
+
   /** Finds an outdated name that a cell would read, either directly or through other names. */
   findOutdated(
     { cellId }: CellRequest,

@@ -71,6 +71,24 @@ test('a progress report is shown while its cell runs, and is gone afterwards', a
   assert.deepEqual([status, output], ['ok', '{}1']);
 });
 
+test("a value can put the code that it was computed from into its output's metadata", async () => {
+  const [tag, base, twice] = [
+    "const tag = (n: number) => ({ n, [Symbol.for('Jupyter.metadata')]: (code) => ({ code }) });",
+    'const base = 1, step = 2;',
+    'const twice = () => base * step + delimiter.length;',
+  ];
+  const imports = "import { delimiter } from 'node:path'; const unread = 0;";
+  const cell = 'tag(twice())';
+  for (const order of [
+    [imports, tag, base, twice],
+    [base, twice, tag, imports],
+  ]) {
+    for (const source of order) await kernel.run(`${source}\n`);
+    assert.deepEqual(await kernel.metadataOf(` ${cell}\n`), { code: [cell, tag, twice, base] });
+  }
+  assert.deepEqual(await kernel.metadataOf('twice()'), {});
+});
+
 test("printing doesn't use a cell's fake timers", async () => {
   const fake = 'const real = setTimeout; globalThis.setTimeout = (() => {}) as never;';
   const { output } = await kernel.runAndStop(`${fake} console.log('begun'); for (;;);`);

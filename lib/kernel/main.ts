@@ -1,16 +1,15 @@
 // Cells run in this thread, while a second thread (kernel.ts) replies to Jupyter. execute.ts compiles
-// a cell, checks its types and runs it. Libraries use the symbols Jupyter.display, Jupyter.progress
-// and Jupyter.stopSignal, which are described here and in display.ts.
+// a cell, checks its types and runs it. Libraries use the symbols Jupyter.display, Jupyter.metadata,
+// Jupyter.progress and Jupyter.stopSignal, which are described here and in display.ts.
 import { existsSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { clearInterval } from 'node:timers';
 import { Worker } from 'node:worker_threads';
-import type { CompiledCell } from './compile';
-import { bundleOf, ProgressLine, tslab } from './display';
+import { bundleOf, metadataOf, ProgressLine, tslab } from './display';
 import { describeError, showLinesOfCells, STOPPED, type CellError } from './errors';
-import type { FromMain, Outcome, Output, ToMain } from './messages';
+import type { FromMain, Outcome, Output, RunCell, ToMain } from './messages';
 import { OutputLimit } from './output-limit';
 import { Cells } from './run';
 import { makeTimersStoppable, type TimerOwner } from './stop';
@@ -76,7 +75,7 @@ process.exit = () => {
 };
 
 kernel.on('message', (message: ToMain) => {
-  if (message.type === 'run') void runCell(message.title, message.compiled);
+  if (message.type === 'run') void runCell(message);
   else if (message.type === 'ping') post({ type: 'pong' });
   else stopCell();
 });
@@ -86,7 +85,7 @@ process.on('stopCell' as never, () => {
   cell.isStopped = true;
 });
 
-async function runCell(title: string, compiled: CompiledCell): Promise<void> {
+async function runCell({ title, compiled, code }: RunCell): Promise<void> {
   const current: RunningCell = { title, hasEnded: false, isStopped: false, intervals: [] };
   cell = current;
   limit = new OutputLimit(publish);
@@ -96,7 +95,8 @@ async function runCell(title: string, compiled: CompiledCell): Promise<void> {
   await Promise.resolve();
   try {
     const { value } = await cells.run(compiled, current);
-    endCell(current, value === undefined ? {} : { data: await bundleOf(value) });
+    const data = value === undefined ? undefined : await bundleOf(value);
+    endCell(current, { data, metadata: metadataOf(value, code) });
   } catch (error) {
     endCell(current, { error: describeError(error) });
   }

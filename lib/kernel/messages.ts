@@ -2,7 +2,7 @@
 // set-up doesn't install @jupyterlab/services, so only its types may be imported.
 import type { KernelMessage as Jupyter } from '@jupyterlab/services';
 import type { CompiledCell } from './compile';
-import type { Bundle, Display } from './display';
+import type { Bundle, Display, Metadata } from './display';
 import type { CellError } from './errors';
 
 export type Header = Jupyter.IHeader;
@@ -54,8 +54,15 @@ export type Output =
   | Display;
 
 /** A message to the main thread, which asks it to run a cell, to stop it, or only to reply. */
-export type ToMain =
-  { type: 'run'; title: string; compiled: CompiledCell } | { type: 'stop' | 'ping' };
+export type ToMain = RunCell | { type: 'stop' | 'ping' };
+
+export interface RunCell {
+  type: 'run';
+  title: string;
+  compiled: CompiledCell;
+  /** The code from which the cell's value is computed. */
+  code: string[];
+}
 
 export type FromMain =
   { type: 'output'; output: Output } | { type: 'stopping' | 'pong' } | CellEnded;
@@ -71,5 +78,6 @@ export interface CellEnded extends Outcome {
 export interface Outcome {
   /** The value of the cell's last expression. */
   data?: Bundle;
+  metadata?: Metadata;
   error?: CellError;
 }

@@ -7,6 +7,7 @@ import { mustHold, type World } from '../explore/world';
 import { pictureOf } from './counterexample';
 import { moveGraph } from './move-graph';
 import { playModel } from './play-scheduler';
+import { withVerdict } from './record';
 import { bold, escape, paragraph, Shown, stack } from './shown';
 import { words } from './words';
 
@@ -32,13 +33,14 @@ export function puzzleVerdict(board: World<unknown>, view: View): [Shown, Explor
 
 function verdictOf(judgement: Judgement, puzzle: Puzzle, view: View): Shown {
   if (judgement.kind === 'malformed') {
-    return headline('✗', "Your design can't be tested.", judgement.problem);
+    return failing(headline('✗', "Your design can't be tested.", judgement.problem));
   }
   if (judgement.kind === 'fails') return failureOf(judgement, puzzle, view);
   const larger = puzzle.larger.map(({ when }) => `when ${when}`);
   const list = new Intl.ListFormat('en-GB').format(larger);
   const also = list && ` It also works ${list}.`;
-  return headline('✓', 'Your design passes.', `It works in every ordering of the game.${also}`);
+  const detail = `It works in every ordering of the game.${also}`;
+  return withVerdict(headline('✓', 'Your design passes.', detail), 'passed');
 }
 
 function failureOf(failure: Failure, puzzle: Puzzle, view: View): Shown {
@@ -51,17 +53,20 @@ function failureOf(failure: Failure, puzzle: Puzzle, view: View): Shown {
 
   if (violated.length === 0) {
     const harm = failed.length > 0 ? harmOf(failed[0], puzzle) : 'No step does anything.';
-    return notCorrect(when ? harm : `It avoids the race, but it doesn't do its job. ${harm}`);
+    const reason = when ? harm : `It avoids the race, but it doesn't do its job. ${harm}`;
+    return failing(notCorrect(reason));
   }
   const note = puzzle.isShortened ? [paragraph(SHORTENED)] : [];
   const race = when ? undefined : raceOf(failure, violated, puzzle);
-  if (!race) return stack(notCorrect(harmOf(violated[0], puzzle)), ...note, run(violated[0]));
+  if (!race) return failing(notCorrect(harmOf(violated[0], puzzle)), ...note, run(violated[0]));
 
+  // The original design is the puzzle's unsolved state, so it isn't recorded as a failed attempt.
+  const show = race.isOriginal ? stack : failing;
   const verdict = (goal: string): Shown =>
     race.isOriginal
       ? headline('○', 'This design has a race.', goal)
       : headline('✗', 'Your design still has a race.', goal);
-  if (view === 'failing run') return stack(verdict(''), ...note, run(race.property));
+  if (view === 'failing run') return show(verdict(''), ...note, run(race.property));
   // Plain text can't be folded, so it leaves the answer out.
   const folded = new Shown(
     `<details><summary>Show a failing ordering</summary>${run(race.property).html}</details>`,
@@ -69,7 +74,7 @@ function failureOf(failure: Failure, puzzle: Puzzle, view: View): Shown {
   );
   const lead = race.isOriginal ? 'Your goal is to' : 'To see it, play this design and try to';
   const goal = `${lead} ${puzzle.briefing.goal}.`;
-  return stack(verdict(goal), ...note, playModel(race.graph), folded);
+  return show(verdict(goal), ...note, playModel(race.graph), folded);
 
   function run(property: PropertyResult): Shown {
     const { failsIn, counterexample = '' } = property;
@@ -96,6 +101,8 @@ function raceOf(
   // An edit that changes no move can't be told from no edit, so both get the same verdict.
   return { graph, property, isOriginal: isEqual(graph, originalGraph) };
 }
+
+const failing = (...parts: Shown[]): Shown => withVerdict(stack(...parts), 'failed');
 
 const harmOf = ({ name }: PropertyResult, { briefing }: Puzzle): string =>
   briefing.harms[name] ?? `It fails the requirement "${name}".`;

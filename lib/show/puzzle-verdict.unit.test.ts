@@ -4,6 +4,7 @@ import type { World } from '../explore/world';
 import { cachedPrice, markedRecord, redisReplicas, stagingArea } from '../puzzles';
 import { explore } from './explore';
 import { findTheRace } from './find-the-race';
+import { recordOf } from './test/record';
 
 test('the original design shows its goal and a board, and folds a failing ordering', () => {
   const { text, html, ok } = findTheRace(stagingArea((step) => step === 'publish'));
@@ -31,6 +32,21 @@ for (const show of [findTheRace, explore]) {
     assert.match(text, /^✗.*but not when A imports Monday's.*in 22 of 70 orderings.*\(Mon\)/s);
     assert.doesNotMatch(text, /✓/);
     assert.equal(ok, false);
+  });
+
+  test(`${show.name} records every verdict except the one on the original design`, () => {
+    const code = ['the cell'];
+    const recorded = (world: World<unknown>): unknown => recordOf(show(world), code);
+    assert.equal(recorded(stagingArea((step) => step === 'publish')), undefined);
+    assert.deepEqual(recorded(stagingArea(() => true)), { result: 'passed', code });
+    for (const wrong of [
+      stagingArea((step) => step === 'clear'),
+      stagingArea((step) => ['clear', 'publish'].includes(step)),
+      markedRecord(['read', 'write']),
+      cachedPrice([]),
+    ]) {
+      assert.deepEqual(recorded(wrong), { result: 'failed', code });
+    }
   });
 
   test(`${show.name} gives a right design a single tick`, () => {

@@ -1,3 +1,4 @@
+import { withVerdict } from '../../show/record';
 import { COLOURS, quiet, Shown, stack } from '../../show/shown';
 import { scoreQuestion } from '../score';
 import { htmlOf, plainText } from './message';
@@ -20,6 +21,7 @@ export class Checked extends Shown {
     readonly verdict: Mark,
   ) {
     super(html, text);
+    if (verdict.result !== 'not attempted') withVerdict(this, verdict.result);
   }
 }
 

@@ -6,8 +6,9 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import path from 'node:path';
 import test, { type TestContext } from 'node:test';
 import { LIBRARY_ROOT } from '../../root';
+import { recordOf } from '../../show/test/record';
 import { needsShipped, shipped } from '../../test/shipped';
-import { EXERCISES } from './cells';
+import { EXERCISES, questionsOf } from './cells';
 import { grade as gradeExercise } from './grade';
 import { directoryWith, exercise1 } from './test/fixtures';
 
@@ -34,6 +35,24 @@ function connectionDuring(grading: Promise<unknown>, server: Server): Promise<So
 test('a solution grades the exercise beside it, also where the library is elsewhere', async (t) => {
   enterWorkingCopy(t, exercise1());
   assert.match((await gradeExercise('1')).text, /2 of 10 points/);
+});
+
+test("a grade records each result and the exercise's code, but not another exercise's", async (t) => {
+  const notebookWith = (...sources: string[]): string => {
+    const cells = sources.map((source) => ({ cell_type: 'code', source }));
+    return JSON.stringify({ cells: [{ cell_type: 'markdown', source: 'Some text.' }, ...cells] });
+  };
+  const code = ["const refutation = 'AAAPBBBBA';", '', "await check('1.7', refutation)"];
+  const file = enterWorkingCopy(t, notebookWith(...code.map((source) => ` ${source}\n`)));
+  const results = Object.fromEntries(
+    questionsOf(EXERCISES[0]).map(({ id }) => [id, id === '1.7' ? 'passed' : 'not attempted']),
+  );
+  assert.deepEqual(recordOf(await gradeExercise('1')), {
+    grades: [{ exercise: '1', results, code }],
+  });
+
+  writeFileSync(file, notebookWith("await check('2.1', undefined)"));
+  assert.equal(recordOf(await gradeExercise('1')), undefined);
 });
 
 test(

@@ -4,6 +4,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { findWorkingCopy } from '../../root';
+import { withRecord } from '../../show/record';
 import { type Shown, stack } from '../../show/shown';
 import { prose } from '../checks/verdict';
 import { EXERCISES } from './cells';
@@ -24,10 +25,11 @@ const MAX_ATTEMPTS = 3;
 export async function grade(exercise: string): Promise<Shown> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   // These modules are loaded here, because lessons don't need them.
-  const [{ gradeUnlessAborted }, { report, savedFileNotice }, { lineMergeWarnings }] =
+  const [{ gradeUnlessAborted }, { report, savedFileNotice }, { gradesOf }, { lineMergeWarnings }] =
     await Promise.all([
       import('./run/notebook'),
       import('./export/report'),
+      import('./export/record'),
       import('../../course/update/line-merges.mjs'),
     ]);
   const name = exerciseFile(String(exercise));
@@ -50,11 +52,14 @@ export async function grade(exercise: string): Promise<Shown> {
       throw new Error([`${name} can't be graded: ${earned.message}`, ...warnings].join('\n'));
     }
     const notice = savedFileNotice({ savedAt, gradedAt: new Date(), hasChanged });
-    return stack(
+    const shown = stack(
       report(name, earned),
       ...(warnings.length > 0 ? [prose(`**Warning:** ${warnings.join(' ')}`)] : []),
       notice,
     );
+    // If the file has changed again, it is unknown which version earned the grade.
+    const grades = hasChanged ? [] : gradesOf(String(exercise), content, earned);
+    return grades.length > 0 ? withRecord(shown, () => ({ grades })) : shown;
   }
 }
 

@@ -42,6 +42,13 @@ def run_cell(code, metadata):
         client.session.metadata = {}
 
 
+def metadata_of(code):
+    """Runs a cell, and returns the metadata of its result."""
+    messages = []
+    client.execute_interactive(code, output_hook=messages.append, timeout=60)
+    return next((each["content"]["metadata"] for each in messages if each["msg_type"] == "execute_result"), None)
+
+
 def ask(kind, code, at):
     return getattr(client, kind)(code, at, reply=True, timeout=60)["content"]
 

@@ -28,6 +28,8 @@ export async function startKernel({ name = 'tslab', folder = __dirname, env = {}
       deletedCells: string[] = [],
     ): Promise<{ status: string; output: string }> =>
       ask('run_cell', code, { cellId, deletedCells }),
+    /** Runs a cell, and returns the metadata of its result. */
+    metadataOf: (code: string): Promise<unknown> => ask('metadata_of', code),
     /** Presses the stop button at the cell's first output that has this text, and returns that output as `stoppedAt`. */
     runAndStop: (code: string, text = '') => ask('run', code, text),
     /** Asks what `complete` or `inspect` gives where a `|` stands in the code. */
