@@ -15,6 +15,8 @@ export interface ManifestEntry {
   minutes?: number;
   /** An estimate of the additional time for a lesson's task and puzzles, if it has any. */
   taskMinutes?: number;
+  /** The number of its graded questions, or of its tasks and puzzles before "Going further". */
+  checks?: number;
   /** The time limit for one cell or one check. */
   timeLimitSeconds: number;
   /** The programs that its cells and checks start, by their names in `npm run offline`. */

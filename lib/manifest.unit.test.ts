@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { difference, uniq } from 'lodash';
+import { checksIn } from './course/jupyterlab/lease-lab/progress.mjs';
 import { manifest, NOTEBOOK_FORMAT } from './manifest';
 import { PROGRAM_NAMES } from './real/servers/programs';
 import { needsShipped, NOTEBOOKS, shipped } from './test/shipped';
@@ -8,6 +9,12 @@ import { needsShipped, NOTEBOOKS, shipped } from './test/shipped';
 test('the manifest lists each notebook once, under its number', () => {
   assert.deepEqual(NOTEBOOKS, uniq(NOTEBOOKS));
   for (const { file, number } of manifest) assert.ok(file.includes(`/${number}-`), file);
+});
+
+test("the manifest has the number of each notebook's checks", needsShipped(), () => {
+  for (const { file, checks = 0 } of manifest) {
+    assert.equal(checks, checksIn(JSON.parse(shipped(file)).cells).length, file);
+  }
 });
 
 test('every notebook carries the format version', needsShipped(), () => {

@@ -43,6 +43,5 @@ function optionsForFolder(name) {
       `Notebooks directly in ${folder} can't import '../lib'. To run them, copy that directory into ${resolve('.')}.`,
     );
   }
-  const isCourse = existsSync(join(folder, 'notebooks/00-start-here.ipynb'));
-  return [`--ServerApp.root_dir=${folder}`, ...(isCourse ? [] : ['--LabApp.default_url=/lab'])];
+  return [`--ServerApp.root_dir=${folder}`];
 }

@@ -14,6 +14,7 @@ sys.path.append("lib/kernel/test")
 from start import start
 
 MOST = {"first result, ms": 0.2, "small cell, ms": 0.5, "import of the library, ms": 0.65, "memory, MB": 0.95}
+OPEN_NOTEBOOKS = 3  # JupyterLab ends the kernels of older notebooks (see tabs.mjs).
 IDLE_SECONDS = 65  # The kernel ends its type checker after a minute.
 
 
@@ -40,8 +41,8 @@ def measure(name: str) -> dict[str, float]:
     return dict(zip(MOST, [first, small, library, memory]))
 
 
-def measure_idle() -> tuple[float, float]:
-    """Megabytes of the kernels of the two-hour path: right after the last lesson, and once they are idle."""
+def measure_idle() -> tuple[float, float, float]:
+    """Megabytes of the kernels of the two-hour path: right after the last lesson, of those that stay open, and once they are idle."""
     managers = []
     for lesson in re.findall(r"★ *\| \[.*?\]\((.*?)\)", Path("notebooks/README.md").read_text("utf8")):
         manager, client, _ = start("tslab", "notebooks")
@@ -51,8 +52,9 @@ def measure_idle() -> tuple[float, float]:
                 reply = client.execute_interactive(cell.source, output_hook=lambda _: None, timeout=60)
                 assert reply["content"]["status"] == "ok", reply["content"]
     in_use = sum(map(memory_of, managers))
+    kept = sum(map(memory_of, managers[-OPEN_NOTEBOOKS:]))
     time.sleep(IDLE_SECONDS)
-    return in_use, sum(map(memory_of, managers))
+    return in_use, kept, sum(map(memory_of, managers))
 
 
 parser = argparse.ArgumentParser("npm run bench --", None, __doc__)
@@ -68,7 +70,8 @@ for what, most in MOST.items():
     ratio = median(ours[what] / plain[what] for ours, plain in rounds)
     failed |= ratio > most
     print(f"{what:33} {ours:5.0f}  plain tslab {plain:5.0f}  ratio {ratio:.2f}, at most {most}")
-in_use, idle = measure_idle()
-failed |= idle / in_use > 0.5
+in_use, kept, idle = measure_idle()
+failed |= max(kept, idle) / in_use > 0.5
+print(f"{'kernels that stay open, MB':33} {kept:5.0f}  all         {in_use:5.0f}  ratio {kept / in_use:.2f}, at most 0.5")
 print(f"{'idle kernels, MB':33} {idle:5.0f}  in use      {in_use:5.0f}  ratio {idle / in_use:.2f}, at most 0.5")
 sys.exit(failed)

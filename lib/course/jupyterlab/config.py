@@ -30,7 +30,6 @@ c.ServerApp.tornado_settings = {"static_custom_path": [here]}
 c.LabApp.custom_css = True
 c.LabApp.app_settings_dir = here  # overrides.json, and page_config.json, which turns off the extension for hubs
 c.LabApp.extra_labextensions_path = [here]  # lease-lab/extension.mjs
-c.LabApp.default_url = "/lab/tree/notebooks/00-start-here.ipynb"
 c.KernelSpecManager.ensure_native_kernel = False
 c.KernelSpecManager.allowed_kernelspecs = {"tslab", "plain-tslab"}
 c.MultiKernelManager.default_kernel_name = "tslab"

@@ -18,8 +18,11 @@ export class JupyterLabPage {
 
   /** Waits until JupyterLab has loaded. */
   async untilRestored(): Promise<void> {
-    await this.page.waitForFunction(() => window.jupyterapp?.restored);
-    await this.page.evaluate(() => window.jupyterapp.restored);
+    // A second window loads twice, because JupyterLab first redirects it to its own workspace.
+    await this.page.waitForFunction(() => {
+      void window.jupyterapp?.restored.then(() => (window.isRestored = true));
+      return window.isRestored;
+    });
   }
 
   async useTheme(theme: string): Promise<void> {
@@ -44,6 +47,14 @@ export class JupyterLabPage {
       shell.activateById(panel.id);
       await panel.revealed;
       await panel.sessionContext.ready;
+    }, path);
+  }
+
+  /** Waits until this notebook is the current one, and its kernel has started. */
+  async untilAt(path: string): Promise<void> {
+    await this.page.waitForFunction((wanted) => {
+      const context = window.jupyterapp.shell.currentWidget?.context;
+      return context?.path === wanted && context.sessionContext.isReady;
     }, path);
   }
 

@@ -15,29 +15,57 @@ export class JupyterLab extends JupyterLabPage {
   readonly folder = mkdtempSync(join(tmpdir(), 'lease-lab-test-'));
   private server?: ChildProcess;
   private browser?: Browser;
+  /** The address that `npm start` prints. */
+  private address = '';
 
-  async start(): Promise<void> {
+  /** @param path is added to the address. By default, it names a directory, so that no notebook opens. */
+  async start(path = '/tree/data'): Promise<void> {
     copyShippedCourse(this.folder);
     writeShipped(this.folder);
     for (const part of ['node_modules', 'lib/dist'])
       symlinkSync(resolve(part), join(this.folder, part));
     execFileSync(process.execPath, ['lib/dist/course/commands/site.js', '--game']);
-    const address = await this.startServer();
+    this.address = await this.startServer();
     this.browser = await launchBrowser();
     // So high that JupyterLab draws all cells of a notebook.
-    this.attach(await this.browser.newPage({ viewport: { width: 1280, height: 14_000 } }));
-    await untilListening(address);
-    await this.page.goto(address);
-    await this.untilRestored();
+    const context = await this.browser.newContext({ viewport: { width: 1280, height: 14_000 } });
+    this.attach(await context.newPage());
+    await this.visit(this, path);
+  }
+
+  /** Opens the address that `npm start` prints in another tab of the same browser. */
+  async openWindow(): Promise<JupyterLabPage> {
+    const window = new JupyterLabPage();
+    window.attach(await this.page.context().newPage());
+    await window.page.setViewportSize(this.page.viewportSize()!);
+    await this.visit(window, '');
+    return window;
+  }
+
+  /** Ends JupyterLab, and starts it again as `npm start` does on the next day. */
+  async restart(): Promise<void> {
+    await this.page.goto('about:blank');
+    await this.stopServer();
+    this.address = await this.startServer();
+    await this.visit(this, '');
   }
 
   async stop(): Promise<void> {
     await this.browser?.close();
-    if (this.server?.exitCode === null) {
-      this.server.kill();
-      await new Promise((ended) => this.server!.once('close', ended));
-    }
+    await this.stopServer();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private async visit(window: JupyterLabPage, path: string): Promise<void> {
+    await untilListening(this.address);
+    await window.page.goto(this.address.replace('?', `${path}?`));
+    await window.untilRestored();
+  }
+
+  private async stopServer(): Promise<void> {
+    if (this.server?.exitCode !== null) return;
+    this.server.kill();
+    await new Promise((ended) => this.server!.once('close', ended));
   }
 
   private async startServer(): Promise<string> {
@@ -57,7 +85,7 @@ export class JupyterLab extends JupyterLabPage {
       this.server!.stderr!.setEncoding('utf8').on('data', (text) => {
         log += text;
         const address = /http:\S+token=\w+/.exec(log);
-        if (address) found(address[0].replace(/tree.*\?/, '?')); // with nothing open
+        if (address) found(address[0]);
       });
       this.server!.once('close', () => fail(new Error(`JupyterLab didn't start:\n${log}`)));
     });

@@ -1,0 +1,136 @@
+// The parts of JupyterLab's API that the extension uses. JupyterLab's own types would add dozens of
+// packages to every learner's installation.
+import type { SavedCell, SavedOutput } from './progress.mjs';
+
+export interface Signal<Value = unknown> {
+  connect(listener: (sender: unknown, value: Value) => void): void;
+}
+
+export interface CellModel {
+  id: string;
+  type: string;
+  executionState?: string;
+  sharedModel: { getSource(): string };
+  outputs?: { toJSON(): SavedOutput[]; set(index: number, output: SavedOutput): void };
+}
+
+export interface Cell {
+  model: CellModel;
+  node: HTMLElement;
+  outputHidden?: boolean;
+  headingCollapsed?: boolean;
+  toggleClass(name: string, force: boolean): void;
+}
+
+export interface Model {
+  dirty: boolean;
+  defaultKernelName: string;
+  cells: Iterable<CellModel>;
+  contentChanged: Signal;
+  sharedModel: { ydoc: { on(event: 'update', listener: () => void): void } };
+  toJSON(): { cells: SavedCell[] };
+}
+
+export interface Kernel {
+  status: string;
+  connectionStatus: string;
+  requestExecute(content: object, disposeOnDone?: boolean, metadata?: object): unknown;
+}
+
+export interface Context {
+  path: string;
+  ready: Promise<void>;
+  isReady: boolean;
+  isDisposed: boolean;
+  model: Model;
+  sessionContext: {
+    session: { kernel: Kernel | null } | null;
+    ready: Promise<void>;
+    isReady: boolean;
+    kernelChanged: Signal;
+  };
+  save(): Promise<void>;
+}
+
+/** A notebook's tab. */
+export interface Panel {
+  context: Context;
+  content: { widgets: Cell[]; activeCell: Cell | null; node: HTMLElement; activate(): void };
+  title: { className: string };
+  isVisible: boolean;
+  isDisposed: boolean;
+  close(): void;
+}
+
+/** Any tab, including those without a document, such as a terminal. */
+export type Tab = Partial<Panel>;
+
+export interface Widget {
+  id: string;
+  node: HTMLElement;
+  title: { label: string; caption: string };
+}
+
+export interface Shell {
+  currentWidget: Tab | null;
+  currentChanged: Signal;
+  restored: Promise<{ fresh?: boolean }>;
+  widgets(area: 'main'): Iterable<Tab>;
+  add(widget: Widget, area: 'left', options: { rank: number }): void;
+  activateById(id: string): void;
+}
+
+export interface Registry {
+  addWidgetExtension(
+    kind: string,
+    extension: { createNew(panel: Panel, context: Context): void },
+  ): void;
+}
+
+export interface Contents {
+  get(path: string, options?: object): Promise<{ content: unknown }>;
+  fileChanged: Signal;
+}
+
+export interface Workspace {
+  data: Record<string, unknown>;
+  metadata: { id: string };
+}
+
+export interface App {
+  shell: Shell;
+  docRegistry: Registry;
+  restored: Promise<void>;
+  commands: {
+    execute(id: string, args?: object): Promise<unknown>;
+    isToggled(id: string): boolean;
+  };
+  serviceManager: {
+    contents: Contents;
+    serverSettings: unknown;
+    sessions: { shutdown(id: string): Promise<void> };
+    workspaces: {
+      fetch(id: string): Promise<Workspace>;
+      save(id: string, workspace: Workspace): Promise<void>;
+    };
+  };
+}
+
+export interface Restorer {
+  add(widget: Widget, name: string): void;
+}
+
+export interface Session {
+  id: string;
+  path: string;
+  kernel: { connections: number; execution_state: string } | null;
+}
+
+/** What the extension takes from JupyterLab's packages. */
+export interface Packages {
+  ILayoutRestorer: unknown;
+  NotebookActions: { executed: Signal<{ notebook: { parent: Tab | null }; cell: Cell }> };
+  PageConfig: { getOption(name: string): string };
+  SessionAPI: { listRunning(settings: unknown): Promise<Session[]> };
+  Widget: new (options: { tag: string }) => Widget;
+}

@@ -1,0 +1,52 @@
+// Finds the notebooks that the extension works on.
+/** @import { App, Context, Panel, Registry, Shell } from './api.js' */
+
+/**
+ * On a hub, this extension is loaded for other courses too, and it leaves their notebooks alone.
+ *
+ * @param {Context | undefined} context
+ */
+export function isOurs(context) {
+  return Boolean(context?.model.defaultKernelName?.endsWith('tslab'));
+}
+
+/**
+ * Calls `watch` once for each notebook, when the reader first turns to it.
+ *
+ * @param {Shell} shell @param {(context: Context) => void} watch
+ */
+export function forEachNotebook(shell, watch) {
+  /** @type {WeakSet<Context>} */
+  const seen = new WeakSet();
+  shell.currentChanged.connect(() => {
+    const context = shell.currentWidget?.context;
+    if (!context?.model.cells || seen.has(context)) return;
+    seen.add(context);
+    watch(context);
+  });
+}
+
+/**
+ * Calls `prepare` for each tab of one of our notebooks as soon as it has loaded, even if the reader
+ * hasn't turned to it.
+ *
+ * @param {Registry} registry @param {(panel: Panel, context: Context) => void} prepare
+ */
+export function forEachPanel(registry, prepare) {
+  registry.addWidgetExtension('Notebook', {
+    createNew(panel, context) {
+      void context.ready.then(() => isOurs(context) && prepare(panel, context));
+    },
+  });
+}
+
+/** Returns the tabs of all open notebooks. @param {Shell} shell */
+export function panelsIn(shell) {
+  const tabs = [...shell.widgets('main')].filter((tab) => tab.context?.model.cells);
+  return /** @type {Panel[]} */ (tabs);
+}
+
+/** Opens a notebook, or turns to its tab. @param {App} app @param {string} path */
+export function openNotebook({ commands }, path) {
+  return commands.execute('docmanager:open', { path });
+}

@@ -1,0 +1,46 @@
+// Lists the parts of the extension.
+import { coverExplanations } from './continue.mjs';
+import { readCourse } from './course.mjs';
+import { recordOldPasses } from './old-passes.mjs';
+import { addCoursePanel } from './panel.mjs';
+import { hideExplanations } from './predictions.mjs';
+import { sendCodeOfAllCells } from './requests.mjs';
+import { resume } from './resume.mjs';
+import { saveInTurn, saveOnLeaving, saveVerdicts } from './saving.mjs';
+import { labelSolutions, skipFoldedAnswers } from './solutions.mjs';
+import { closeOldNotebooks } from './tabs.mjs';
+/** @import { App, Packages, Restorer } from './api.js' */
+
+/**
+ * These parts need the course to be JupyterLab's root directory, which on a hub it usually isn't.
+ * JupyterLab restores its layout only after this function has returned.
+ *
+ * @param {App} app @param {Packages} packages @param {Restorer | null} restorer
+ */
+async function guideThroughCourse(app, packages, restorer) {
+  const course = await readCourse(app);
+  if (!course) return;
+  // The address names a file if the reader has reloaded the page or followed a link.
+  const isNewVisit = !packages.PageConfig.getOption('treePath');
+  const panel = addCoursePanel(app, packages, course);
+  restorer?.add(panel, panel.id);
+  void resume(app, course[0].file, isNewVisit).then(async () => {
+    const { fresh } = await app.shell.restored;
+    if (isNewVisit || fresh) app.shell.activateById(panel.id);
+    closeOldNotebooks(app, packages, course);
+  });
+}
+
+/** @type {((app: App, packages: Packages, restorer: Restorer | null) => unknown)[]} */
+export const PLUGINS = [
+  sendCodeOfAllCells,
+  saveInTurn,
+  saveOnLeaving,
+  saveVerdicts,
+  skipFoldedAnswers,
+  hideExplanations,
+  coverExplanations,
+  labelSolutions,
+  recordOldPasses,
+  guideThroughCourse,
+];
