@@ -24,6 +24,7 @@ import type {
 } from './messages';
 import type { DeclaredName } from './names';
 import type { Outline } from './outline';
+import type { KernelState, Prerequisite } from './prerequisites';
 import type { Sockets } from './sockets';
 import { stopMainThread } from './stop';
 import { CellSyntaxError } from './syntax-error';
@@ -44,6 +45,7 @@ export class Executor {
   /** These modules are loaded while TypeScript's server starts. */
   readonly #compiler = Promise.all([import('./compile'), import('./outline')]);
   readonly #history = new History();
+  readonly #state: KernelState = { ran: new Set(), origins: new Map() };
   readonly #folder = process.cwd();
   /** The header of the current or most recent request, under whose cell all outputs appear. */
   #parent?: Header;
@@ -53,6 +55,7 @@ export class Executor {
   /** The kernel's launcher may have left a notice, which is shown once, under the first cell. */
   #notice = process.env.KERNEL_START_NOTICE;
   #count = 0;
+  #hiddenCount = 0;
   #awaitsPong = false;
   #failure?: { request: Request; atMs: number };
   #onEnded?: (message: CellEnded) => void;
@@ -144,9 +147,15 @@ export class Executor {
     return values;
   }
 
-  async #run(cell: CellRequest, title: string): Promise<Outcome> {
+  /** @param isHidden whether the code runs on another cell's behalf */
+  async #run(cell: CellRequest, title: string, isHidden = false): Promise<Outcome> {
     const [{ compileCell }, { outlineOf, guessDeclaredNames }] = await this.#compiler;
-    const { source } = cell;
+    const { source, cellId } = cell;
+    const refuse = (outline: Outline, error: CellError): Outcome => {
+      // A hidden cell that didn't start has had no effect, so it may be tried again after a fix.
+      if (!isHidden) this.#record(cell, outline);
+      return { error };
+    };
     let compiled: CompiledCell;
     let outline: Outline;
     try {
@@ -154,33 +163,68 @@ export class Executor {
       outline = outlineOf(source, compiled);
     } catch (error) {
       const declares = [...this.#history.declaredBy(cell), ...guessDeclaredNames(source)];
-      this.#history.record(cell, { declares, imports: [], uses: [], isDeferred: true });
       const isSyntax = error instanceof CellSyntaxError;
-      return { error: isSyntax ? describeSyntaxError(error, source) : describeError(error) };
+      return refuse(
+        { declares, imports: [], uses: [], isDeferred: true },
+        isSyntax ? describeSyntaxError(error, source) : describeError(error),
+      );
     }
-    const notebook = cell.notebook ?? readSavedCells(this.#folder);
-    const outdated = this.#history.findOutdated(cell, outline, notebook);
-    const obstacle = outdated
-      ? describeOutdated(outdated)
-      : await this.#findTypeErrors(source, compiled.names);
-    if (obstacle || this.#isStopped) {
-      this.#history.record(cell, outline);
-      return { error: obstacle ?? STOPPED };
+    let obstacle = this.#findOutdated(cell, outline);
+    if (!obstacle && !isHidden && this.#followsSkippedCell(cell)) {
+      obstacle = (await this.#runEarlierCells(cell)) ?? this.#findOutdated(cell, outline);
     }
+    obstacle ??= await this.#findTypeErrors(source, compiled.names);
+    if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
     const code = this.#history.codeBehind(cell, outline);
-    const { shared, defined, ...outcome } = await this.#runInMainThread({
-      type: 'run',
-      title,
-      compiled,
-      code,
-    });
+    const run: RunCell = { type: 'run', title, compiled, code, isHidden };
+    const { shared, defined, ...outcome } = await this.#runInMainThread(run);
     // A console has no cell to fix, so the names that its input didn't reach keep their values.
-    this.#history.record(cell, cell.cellId ? outline : { ...outline, declares: defined }, defined);
+    this.#record(cell, cellId ? outline : { ...outline, declares: defined }, defined);
     // A cell that threw has declared only some of its names.
     const isDeclared = ({ name, kind }: DeclaredName) => kind === 'type' || shared.includes(name);
-    await this.types.keep(source, compiled.names.filter(isDeclared));
+    const declared = compiled.names.filter(isDeclared);
+    for (const { name } of declared) this.#state.origins.set(name, { cellId, source });
+    await this.types.keep(source, declared);
     return outcome;
+  }
+
+  #record(cell: CellRequest, outline: Outline, defined?: string[]): void {
+    this.#history.record(cell, outline, defined);
+    if (cell.cellId) this.#state.ran.add(cell.cellId);
+  }
+
+  #findOutdated(cell: CellRequest, outline: Outline): CellError | undefined {
+    const notebook = cell.notebook ?? readSavedCells(this.#folder);
+    const outdated = this.#history.findOutdated(cell, outline, notebook);
+    return outdated && describeOutdated(outdated);
+  }
+
+  /** Returns whether the client has sent the notebook, and a code cell above this one hasn't run. */
+  #followsSkippedCell({ cellId, notebook }: CellRequest): boolean {
+    if (!cellId || !notebook) return false;
+    for (const [id, source] of notebook.code) {
+      if (id === cellId) break;
+      if (source.trim() !== '' && !this.#state.ran.has(id)) return true;
+    }
+    return false;
+  }
+
+  async #runEarlierCells(cell: CellRequest): Promise<CellError | undefined> {
+    // These modules are loaded here, because running a notebook from the top doesn't need them.
+    const [{ prerequisitesOf }, { runEarlierCells }] = await Promise.all([
+      import('./prerequisites'),
+      import('./earlier-cells'),
+    ]);
+    const code = new Map(cell.notebook!.code).set(cell.cellId!, cell.source);
+    const run = async ({ cellId, source, isImportsOnly }: Prerequisite) => {
+      // Imports run without their cell's id, because the rest of that cell still hasn't run.
+      const earlier = { ...cell, cellId: isImportsOnly ? undefined : cellId, source };
+      // Stack traces find a cell's source map by its title, so every title has to be different.
+      return (await this.#run(earlier, `earlier cell ${++this.#hiddenCount}`, true)).error;
+    };
+    const line = new ProgressLine((output) => this.#publish(output));
+    return runEarlierCells(prerequisitesOf(cell.cellId!, code, this.#state), run, line);
   }
 
   /** A cell in an endless loop can't print a warning itself, so this thread shows one if a ping gets no reply. */

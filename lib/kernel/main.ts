@@ -11,6 +11,7 @@ import { bundleOf, metadataOf, ProgressLine, tslab } from './display';
 import { describeError, showLinesOfCells, STOPPED, type CellError } from './errors';
 import type { FromMain, Outcome, Output, RunCell, ToMain } from './messages';
 import { OutputLimit } from './output-limit';
+import { beginCell, isQuiet } from './quiet';
 import { Cells } from './run';
 import { makeTimersStoppable, type TimerOwner } from './stop';
 
@@ -28,7 +29,11 @@ const decoders = { stdout: new StringDecoder(), stderr: new StringDecoder() };
 
 function print(name: (typeof STREAMS)[number], text: string): void {
   // JupyterLab would draw a box even for an empty text.
-  if (text) limit.publish({ type: 'stream', content: { name, text } });
+  if (text) show({ type: 'stream', content: { name, text } });
+}
+
+function show(output: Output): void {
+  if (!isQuiet()) limit.publish(output);
 }
 
 // The real streams are never opened, because Node would make them non-blocking for Jupyter as well.
@@ -50,7 +55,7 @@ const post = (message: FromMain) => kernel.postMessage(message);
 const publish = (output: Output) => post({ type: 'output', output });
 let limit = new OutputLimit(publish);
 const cells = new Cells(process.cwd(), {
-  tslab: tslab((type, content) => limit.publish({ type, content })),
+  tslab: tslab((type, content) => show({ type, content })),
 });
 
 /** The cell that is running, or that ran last. */
@@ -66,7 +71,8 @@ let stopController: AbortController | undefined;
 // Libraries report their progress through this function, because Jupyter shows stderr as an error.
 const progress = new ProgressLine(publish);
 Reflect.set(globalThis, Symbol.for('Jupyter.progress'), (text: string) => {
-  if (!cell.hasEnded) progress.show(text);
+  // The reports of a hidden cell could reveal its result, for example by counting failures.
+  if (!cell.hasEnded && !isQuiet()) progress.show(text);
 });
 
 kernel.on('error', ({ stack }) => writeSync(2, `${stack}\n`)).on('exit', process.exit);
@@ -85,9 +91,10 @@ process.on('stopCell' as never, () => {
   cell.isStopped = true;
 });
 
-async function runCell({ title, compiled, code }: RunCell): Promise<void> {
+async function runCell({ title, compiled, code, isHidden }: RunCell): Promise<void> {
   const current: RunningCell = { title, hasEnded: false, isStopped: false, intervals: [] };
   cell = current;
+  beginCell(isHidden);
   limit = new OutputLimit(publish);
   stopController = new AbortController();
   Reflect.set(globalThis, STOP_SIGNAL, stopController.signal);
@@ -95,7 +102,7 @@ async function runCell({ title, compiled, code }: RunCell): Promise<void> {
   await Promise.resolve();
   try {
     const { value } = await cells.run(compiled, current);
-    const data = value === undefined ? undefined : await bundleOf(value);
+    const data = value === undefined || isHidden ? undefined : await bundleOf(value);
     endCell(current, { data, metadata: metadataOf(value, code) });
   } catch (error) {
     endCell(current, { error: describeError(error) });
@@ -144,7 +151,8 @@ if (existsSync(crashReport)) {
   rmSync(crashReport);
   const why =
     'The kernel ran out of memory and was restarted. Run the notebook again from the top.';
-  kernel.once('message', () => console.error(why));
+  // This listener comes first, because the first cell to run may be one whose outputs are hidden.
+  kernel.prependOnceListener('message', () => console.error(why));
 }
 
 showLinesOfCells();

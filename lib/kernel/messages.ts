@@ -62,6 +62,8 @@ export interface RunCell {
   compiled: CompiledCell;
   /** The code from which the cell's value is computed. */
   code: string[];
+  /** The cell runs on another cell's behalf, so its result and its outputs are hidden. */
+  isHidden: boolean;
 }
 
 export type FromMain =

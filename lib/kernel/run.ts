@@ -5,6 +5,7 @@ import type { CompiledCell } from './compile';
 import { addSourceMaps, STOPPED } from './errors';
 import { metaOf, Modules } from './modules';
 import { wordsOf } from './names';
+import { isQuiet, resumeAs } from './quiet';
 
 /**
  * Runs the cells of one notebook, one after another, with shared names. It needs neither Jupyter
@@ -65,7 +66,9 @@ export class Cells {
     // the second call throws if that cell has been stopped in the meantime.
     const $resume = () => {
       const awaiting = this.#running;
+      const wasQuiet = isQuiet();
       return (awaited: unknown) => {
+        resumeAs(wasQuiet);
         if (awaiting.isStopped || awaited === STOPPED) throw STOPPED;
         return awaited;
       };

@@ -5,6 +5,7 @@ import { Session } from 'node:inspector';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MessagePort } from 'node:worker_threads';
 import type { FromMain, ToMain } from './messages';
+import { isQuiet, resumeAs } from './quiet';
 
 /** Asks the main thread to stop its cell, and terminates the cell's code if there is no reply within 100 ms. */
 export async function stopMainThread(main: MessagePort): Promise<void> {
@@ -48,8 +49,10 @@ export function makeTimersStoppable(currentCell: () => TimerOwner): void {
     const original = globalThis[name];
     const stoppable = (callback: Callback, ...rest: unknown[]) => {
       const cell = currentCell();
+      const wasQuiet = isQuiet();
       const call: Callback = async (...values) => {
         await Promise.resolve();
+        resumeAs(wasQuiet);
         if (!cell.isStopped) callback(...values);
       };
       const timer = Reflect.apply(original, globalThis, [call, ...rest]);

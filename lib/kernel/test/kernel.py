@@ -42,6 +42,35 @@ def run_cell(code, metadata):
         client.session.metadata = {}
 
 
+def run_in_notebook(code, metadata, stop=None):
+    """Runs a cell with the metadata of the course's JupyterLab, and returns its outputs."""
+    outputs = []
+    stopped = False
+
+    def hear(message):
+        nonlocal stopped
+        kind, content = message["msg_type"], message["content"]
+        if kind == "update_display_data":
+            for output in outputs:
+                if output.get("transient") == content["transient"]:
+                    output.setdefault("earlier", []).append(output["data"].get("text/plain"))
+                    output["data"] = content["data"]
+        elif kind in ("stream", "error", "display_data", "execute_result"):
+            outputs.append({"output_type": kind, **content})
+        if stop is not None and not stopped and stop in json.dumps(content.get("data", "")):
+            stopped = True
+            manager.interrupt_kernel()
+
+    client.session.metadata = metadata
+    try:
+        client.execute_interactive(code, output_hook=hear, timeout=180, stop_on_error=False)
+    finally:
+        client.session.metadata = {}
+    if stopped:
+        manager._control_socket.recv_multipart()
+    return outputs
+
+
 def metadata_of(code):
     """Runs a cell, and returns the metadata of its result."""
     messages = []

@@ -3,6 +3,22 @@ import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 
+/** An output as a notebook saves it. Each text may be a list of lines. */
+export interface CellOutput {
+  output_type: string;
+  text?: string | string[];
+  traceback?: string[];
+  data?: Record<string, string | string[]>;
+  metadata?: Record<string, unknown>;
+  /** The texts that a display had before it was updated. */
+  earlier?: string[];
+}
+
+/** Returns the plain text of an output. */
+export function textOf({ text, traceback, data }: CellOutput): string {
+  return traceback?.join('\n') ?? [text ?? data?.['text/plain'] ?? ''].flat().join('');
+}
+
 /** Starts a kernel as Jupyter does, and talks to it through Jupyter's own client. */
 export async function startKernel({ name = 'tslab', folder = __dirname, env = {} } = {}) {
   const program = resolve(__dirname, '../../../kernel/test/kernel.py');
@@ -28,6 +44,13 @@ export async function startKernel({ name = 'tslab', folder = __dirname, env = {}
       deletedCells: string[] = [],
     ): Promise<{ status: string; output: string }> =>
       ask('run_cell', code, { cellId, deletedCells }),
+    /** Runs a cell as the course's JupyterLab does, and presses Stop if a display has the text `stopAt`. */
+    runInNotebook: (
+      cellId: string,
+      codeOfCells: Record<string, string>,
+      stopAt?: string,
+    ): Promise<CellOutput[]> =>
+      ask('run_in_notebook', codeOfCells[cellId], { cellId, codeOfCells }, stopAt),
     /** Runs a cell, and returns the metadata of its result. */
     metadataOf: (code: string): Promise<unknown> => ask('metadata_of', code),
     /** Presses the stop button at the cell's first output that has this text, and returns that output as `stoppedAt`. */

@@ -1,0 +1,157 @@
+// Runs cells out of order in a real kernel. `prerequisites.unit.test.ts` covers which cells are chosen.
+import assert from 'node:assert/strict';
+import { dirname } from 'node:path';
+import { after, before, describe, test, type TestContext } from 'node:test';
+import { manifest } from '../manifest';
+import { needsAll, needsOfNotebook } from '../test/needs';
+import { needsShipped, shipped } from '../test/shipped';
+import { type CellOutput, startKernel, textOf } from './test/kernel';
+
+type Kernel = Awaited<ReturnType<typeof startKernel>>;
+type Notebook = Record<string, string>;
+
+const RAN_ONE = 'The kernel first ran 1 earlier cell that this one needs.';
+const RAN_TWO = 'The kernel first ran 2 earlier cells that this one needs.';
+
+describe('small notebooks', () => {
+  let kernel: Kernel;
+  before(async () => (kernel = await startKernel()));
+  after(() => kernel.close());
+
+  // The tests share a kernel, so each one has cell ids and names of its own.
+  const run = async (id: string, notebook: Notebook, stopAt?: string): Promise<string[]> =>
+    (await kernel.runInNotebook(id, notebook, stopAt)).map(textOf).filter(Boolean);
+
+  test('earlier cells run once, and only one line shows it', async () => {
+    const notebook = {
+      a1: "import { display } from 'tslab'; const list = [1]; display.text('secret'); 'secret'",
+      a2: "list.push(2); console.log('secret'); console.error('secret');",
+      a3: 'list',
+    };
+    assert.deepEqual(await run('a3', notebook), [RAN_TWO, '[ 1, 2 ]']);
+    assert.deepEqual(await run('a3', notebook), ['[ 1, 2 ]']);
+  });
+
+  test('an import runs without its cell, which can still run later', async () => {
+    const notebook = { b1: "import { sep } from 'node:path'; const b = 1;", b2: 'sep', b3: 'b' };
+    assert.deepEqual(await run('b2', notebook), [
+      'The kernel first ran the imports that this cell needs from earlier cells.',
+      "'/'",
+    ]);
+    assert.deepEqual(await run('b3', notebook), [RAN_ONE, '1']);
+  });
+
+  test("late output is hidden, but a call to an earlier cell's function prints", async () => {
+    const notebook = {
+      c1: `import { EventEmitter, once } from 'node:events';
+        const events = new EventEmitter();
+        const say = async (text: string) => { await null; console.log(text); };
+        const ticks = setInterval(() => { console.log('secret'); events.emit('tick'); }, 1);
+        void (async () => { await once(events, 'go'); await say('secret'); events.emit('done'); })();`,
+      c2: `await once(events, 'tick'); clearInterval(ticks);
+        events.emit('go'); await once(events, 'done'); await say('shown');`,
+    };
+    assert.deepEqual(await run('c2', notebook), [RAN_ONE, 'shown\n']);
+  });
+
+  test("an earlier cell's progress reports are hidden", async () => {
+    const report = "Reflect.get(globalThis, Symbol.for('Jupyter.progress'))";
+    const notebook = { d1: `${report}('secret'); const d = 1;`, d2: 'd' };
+    const outputs = await kernel.runInNotebook('d2', notebook);
+    assert.deepEqual(
+      outputs.flatMap(({ earlier = [] }) => earlier),
+      ['The kernel is first running 1 earlier cell that this one needs.'],
+    );
+  });
+
+  test('an error says which cell it came from, and that cell is not repeated', async () => {
+    const notebook = {
+      e1: "console.log('secret'); const e: number = JSON.parse('');",
+      e2: '1',
+      e3: 'e',
+    };
+    const [error, ...others] = await run('e3', notebook);
+    assert.match(error, /^This cell was not run, because it needs an earlier cell, which has an/);
+    assert.match(error, /is 2 code cells above this one, and it defines e\.[^]*\nSyntaxError: /);
+    assert.deepEqual(others, []);
+    assert.match((await run('e3', notebook))[0], /^The cell that defines e has an error to fix/);
+  });
+
+  test("an earlier cell that couldn't start is tried again after a fix", async () => {
+    const [error] = await run('f2', { f1: "const f: number = '';", f2: 'f' });
+    assert.match(error, /the previous code cell, and it defines f\.[^]*TS2322/);
+    assert.deepEqual(await run('f2', { f1: 'const f = 1;', f2: 'f' }), [RAN_ONE, '1']);
+  });
+
+  test('a cell that the learner has run is not repeated after an edit or a failure', async () => {
+    await run('g1', { g1: 'const g = 1;' });
+    await run('g2', { g2: 'interface G { x: Missing }' });
+    const notebook = { g1: 'const g = 2;', g2: 'interface G {}', g3: 'g', g4: 'let h: G;' };
+    assert.match((await run('g3', notebook))[0], /^The cell that defines g has been edited/);
+    assert.match((await run('g4', notebook))[0], /Cannot find name 'G'[^]*Run All Above/);
+  });
+
+  test('Stop ends the earlier cells, and the cell itself does not run', async () => {
+    const notebook = { i1: 'for (;;); const i = 1;', i2: 'const j = i;', i3: 'console.log(j)' };
+    const [error, ...others] = await run('i3', notebook, 'is first running');
+    assert.match(error, /an earlier cell, which was stopped\.\nThat cell is 2 code cells above/);
+    assert.deepEqual(others, []);
+  });
+});
+
+describe("the course's notebooks", () => {
+  interface SavedCell {
+    id: string;
+    cell_type: string;
+    source: string[];
+    outputs: CellOutput[];
+  }
+
+  const codeCellsOf = (file: string): SavedCell[] =>
+    JSON.parse(shipped(file)).cells.filter(({ cell_type }: SavedCell) => cell_type === 'code');
+
+  /** Runs a cell as the first one in a new kernel, and returns the outputs after the kernel's line. */
+  async function runFirst(t: TestContext, file: string, id: string): Promise<CellOutput[]> {
+    const kernel = await startKernel({ folder: dirname(file) });
+    t.after(kernel.close);
+    const notebook = codeCellsOf(file).map(({ id, source }) => [id, source.join('')]);
+    const [line, ...outputs] = await kernel.runInNotebook(id, Object.fromEntries(notebook));
+    assert.match(textOf(line), /^The kernel first ran /);
+    assert.deepEqual(line.metadata, { progress: true }, 'The line must not be saved.');
+    return outputs;
+  }
+
+  const exercise = manifest.find(({ kind }) => kind === 'exercise')!;
+  const CHECK = 'ts-check-1-1-scenario1';
+
+  test(
+    'a check runs its answer first, and records it',
+    needsShipped([exercise.solution!]),
+    async (t) => {
+      const [{ metadata }] = await runFirst(t, exercise.solution!, CHECK);
+      const code = [CHECK, 'ts-const-scenario1-ending'].map((id) =>
+        codeCellsOf(exercise.solution!)
+          .find((cell) => cell.id === id)!
+          .source.join(''),
+      );
+      assert.deepEqual(metadata, { lease_lab: { result: 'passed', code } });
+    },
+  );
+
+  test('a blank answer is not attempted', needsShipped([exercise.file]), async (t) => {
+    const [verdict] = await runFirst(t, exercise.file, CHECK);
+    assert.match(textOf(verdict), /^○ Not attempted/);
+    assert.deepEqual(verdict.metadata, {});
+  });
+
+  // The last cells of these lessons need a chain of definitions, a Redis server and a database.
+  for (const number of ['06', '09', '15']) {
+    const { file } = manifest.find((entry) => entry.number === number)!;
+    const needs = needsAll(needsShipped([file]), needsOfNotebook(file));
+    test(`the last cell of ${file} gives its saved text when it runs first`, needs, async (t) => {
+      const { id, outputs } = codeCellsOf(file).at(-1)!;
+      const fresh = await runFirst(t, file, id);
+      assert.equal(fresh.map(textOf).join(''), outputs.map(textOf).join(''));
+    });
+  }
+});
