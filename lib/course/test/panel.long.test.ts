@@ -176,7 +176,7 @@ describe('progress in JupyterLab', needsBrowser, () => {
 
     for (const theme of ['Dark', 'Light']) {
       await lab.useTheme(`JupyterLab ${theme}`);
-      await lab.page.locator(`body[data-jp-theme-name$="${theme}"]`).waitFor();
+      await lab.page.locator(`body[data-jp-theme-name$="${theme}"] #main`).waitFor();
       await lab.page.locator('#jupyterlab-splash').waitFor({ state: 'detached' });
       await lab.page.evaluate(axe);
       const { violations } = await lab.page.evaluate<AxeResults>("axe.run('#lease-lab-course')");

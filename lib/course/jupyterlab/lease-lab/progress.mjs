@@ -56,7 +56,7 @@ export function answerOf(check, cells) {
   const [, question, name] = CHECK_CALL.exec(joined(check.source)) ?? [];
   if (!name || question !== questionOf(check)) return undefined;
   const definition = new RegExp(`\\b(const|let|var|class|function)\\s+${name}\\b`);
-  const topLevel = (/** @type {string} */ code) => code.replace(/^(\s|\/\/).*/gm, '');
+  const topLevel = (/** @type {string} */ code) => code.replace(/^([ \t]|\/\/).*/gm, '');
   return codeOf(cells).findLast((code) => definition.test(topLevel(code)));
 }
 
