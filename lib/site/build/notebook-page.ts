@@ -4,6 +4,7 @@ import { isTask } from '../client/course';
 import { typeset } from '../client/draw/typeset';
 import { beadsOf } from './contents';
 import { withCopyButtons } from './copy-button';
+import { coverExplanation } from './cover';
 import { getCourse, type Page, UNSAVED_WARNING } from './frame';
 import type { Links } from './links';
 import { balanced, Markdown } from './markdown';
@@ -52,6 +53,10 @@ async function content(notebook: Notebook, { links, postgresSize }: Surroundings
   const drawn: string[] = [];
   for (const cell of cells) drawn.push(await draw[cell.type](cell));
   foldExplanations(cells, drawn);
+  for (const [index, { id, coversExplanation }] of cells.entries()) {
+    if (!coversExplanation || cells[index + 1]?.type !== 'markdown') continue;
+    drawn[index + 1] = coverExplanation(drawn[index + 1], id);
+  }
   const ids = cells.map(({ id }) => id);
   const moved = movedAnchors(name, ids, drawn.join(''));
 

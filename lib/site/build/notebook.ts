@@ -26,6 +26,8 @@ export interface Cell extends CellFacts {
   hidesSource: boolean;
   /** The cells below it are folded, up to the next heading. */
   foldsSection: boolean;
+  /** It is a lesson's task or puzzle, so the explanation in the next cell is covered. */
+  coversExplanation: boolean;
 }
 
 /** A lesson, an exercise or a solution as a page shows it. */
@@ -86,7 +88,12 @@ export function cellsOf({ cells }: Pick<SavedNotebook, 'cells'>): Cell[] {
     hidesOutput: Boolean(Object(cell.metadata?.jupyter).outputs_hidden),
     hidesSource: Boolean(Object(cell.metadata?.jupyter).source_hidden),
     foldsSection: Boolean(cell.metadata?.['jp-MarkdownHeadingCollapsed']),
+    coversExplanation: types[i] === 'code' && isTaskOrPuzzle(cell),
   }));
+}
+
+function isTaskOrPuzzle({ id, metadata }: NotebookCell): boolean {
+  return String(id).startsWith('ts-task-') || Boolean(Object(metadata?.lease_lab).level);
 }
 
 function typeOf({ cell_type }: NotebookCell, source: string): Cell['type'] {

@@ -37,6 +37,9 @@ export interface Course {
   lessons: Lesson[];
 }
 
+/** The id of a covered explanation is the id of its task or puzzle, followed by this suffix. */
+export const EXPLANATION_SUFFIX = '-explanation';
+
 /**
  * Returns whether a cell is a lesson's task or an exercise's challenge, which passes the reader's
  * answer to a check of its own, as in `await checkToken(answer)`. No other cell uses that answer.

@@ -1,6 +1,7 @@
 // These suites share one build and one browser. Rarer cases are in `pages-in-full.long.test.ts`.
 import { describe } from 'node:test';
 import { needsBrowser } from '../../test/needs';
+import { testCovers } from './covers';
 import { testGame } from './game';
 import { testHandsOn } from './hands-on';
 import { testReading } from './reading';
@@ -9,5 +10,6 @@ import { Site } from './site';
 
 describe('the pages', needsBrowser, () => {
   const site = new Site();
-  for (const suite of [testReading, testHandsOn, testSavedWork, testGame]) suite(site);
+  const suites = [testReading, testHandsOn, testCovers, testSavedWork, testGame];
+  for (const suite of suites) suite(site);
 });

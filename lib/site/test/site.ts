@@ -96,6 +96,12 @@ export const cellOf = (page: Page, id: string) => page.locator(`section[id="${id
 export const button = (within: Page | Locator, name: string) =>
   within.getByRole('button', { name, exact: true });
 
+/** TypeScript takes seconds to start, so only the tests of types load it. */
+export async function withoutTypes(page: Page): Promise<Page> {
+  await page.context().route('**/type-worker.js', (route) => route.abort());
+  return page;
+}
+
 /** Replaces a cell's text, in the editor. */
 export async function type(cell: Locator, text: string): Promise<void> {
   await cell.getByRole('textbox').click();

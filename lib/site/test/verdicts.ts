@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { tasksOf } from '../../test/lessons/cells';
 import { code, openFixture } from './fixture';
-import { BASE, button, cellOf, idle, run, type Site, type } from './site';
+import { BASE, button, cellOf, idle, run, type Site, type, withoutTypes } from './site';
 
 const LESSON = 'notebooks/03-the-paused-holder';
 const [{ id: TASK, stub: STUB, solved: SOLVED }] = tasksOf(`${LESSON}.ipynb`);
@@ -15,12 +15,6 @@ async function answer(cell: Locator, source: string): Promise<string> {
   await type(cell, source);
   await run(cell);
   return `${await resultOf(cell)}${await cell.locator('.error').textContent()}`;
-}
-
-/** TypeScript takes seconds to start, so only the tests of types load it. */
-async function withoutTypes(page: Page): Promise<Page> {
-  await page.context().route('**/type-worker.js', (route) => route.abort());
-  return page;
 }
 
 /** Tests that a verdict belongs to the text above it, and that other cells can't block it. */

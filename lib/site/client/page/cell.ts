@@ -5,6 +5,7 @@ import { typeset } from '../draw/typeset';
 import { element, find } from '../site';
 import type { Draft } from '../work/drafts';
 import type { Outcome, PlainVerdict, Progress } from '../worker/messages';
+import { Cover } from './cover';
 
 /** A result that begins with one of these symbols is a verdict on the cell's code. */
 const VERDICT = /^\s*[✓✗○]/;
@@ -16,6 +17,8 @@ export class Cell {
   readonly isTask: boolean;
   /** The fold below a prediction. It is open once the reader has seen the result. */
   readonly explanation?: HTMLDetailsElement;
+  /** What hides the explanation of a task or a puzzle until it has passed. */
+  readonly cover?: Cover;
   /** Whether the cell's result is visible to the reader. */
   isShown: boolean;
 
@@ -29,6 +32,7 @@ export class Cell {
     this.isTask = isTask(draft.original);
     const next = section.nextElementSibling;
     if (next?.matches('.explanation')) this.explanation = next as HTMLDetailsElement;
+    this.cover = Cover.below(section);
     this.isShown = this.part('result').hasChildNodes();
     // The verdict that was saved with the course isn't about the reader's text. A `Task` replaces it.
     if (this.isEditable && draft.isEdited && !this.isTask && this.verdictSymbol) this.clearResult();
@@ -81,6 +85,8 @@ export class Cell {
     // give away an answer.
     if (this.isShown) this.part('result').innerHTML = html;
     if (this.isShown && this.explanation) this.explanation.open = true;
+    // A task's ✓ may come from another task's check, so its `Task` decides when it has passed.
+    if (!this.isTask && this.verdictSymbol === '✓') this.cover?.remove();
   }
 
   /** Fills in the result that a prediction had when the course was built. */

@@ -1,4 +1,5 @@
 import { element, find, root } from '../site';
+import { explanationWith } from '../search/explanation';
 import { findPages, MAX_HITS, type Pagefind } from '../search/find-pages';
 import { bestSection, type Hit } from '../search/section';
 
@@ -38,5 +39,6 @@ async function search(query: string): Promise<(Node | string)[]> {
 function drawHit(hit: Hit, keywords: string[]): HTMLElement {
   const best = bestSection(hit, keywords);
   const excerpt = element('span', { innerHTML: best.excerpt });
-  return element('p', {}, element('a', { href: best.url }, hit.meta.title), excerpt);
+  const href = explanationWith(best, hit) ?? best.url;
+  return element('p', {}, element('a', { href }, hit.meta.title), excerpt);
 }

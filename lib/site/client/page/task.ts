@@ -26,9 +26,10 @@ export class Task {
   /** Shows what is known about the present code, without running it. */
   refresh(): void {
     const { cell, mark, state } = this;
+    const { verdict } = mark;
+    if (verdict?.result === 'passed') cell.cover?.remove();
     if (state === this.shown) return;
     this.shown = state;
-    const { verdict } = mark;
     if (mark.isUntouched) return cell.show({ html: this.courseResult });
     // The reader needs a failure or an error while they fix it.
     if (!verdict && cell.verdictSymbol === '✗') return cell.markOutdated();

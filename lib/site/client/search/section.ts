@@ -1,23 +1,29 @@
 // Chooses the section of a page to which a search result leads.
 import orderBy from 'lodash/orderBy';
 
-/** A page that Pagefind has found. */
-export interface Hit {
+/** What Pagefind reports about the matches in a page, or in one of its sections. */
+export interface Excerpt {
   url: string;
-  content: string;
   /** Escaped HTML with `<mark>`s. */
   excerpt: string;
+  /** The same HTML without the `<mark>`s. */
+  plain_excerpt: string;
+  /** The positions of the matching words in the page's content. */
+  locations: number[];
+}
+
+/** A page that Pagefind has found. */
+export interface Hit extends Excerpt {
+  content: string;
   meta: { title: string };
+  /** The elements that have an id, in page order, each with the position of its first word. */
+  anchors: { element: string; id: string; location: number }[];
   /** The matches under each heading. There are none if only the page's metadata matches. */
   sub_results: Section[];
 }
 
-interface Section {
-  url: string;
+interface Section extends Excerpt {
   title: string;
-  excerpt: string;
-  /** The positions of the matching words in the page's content. */
-  locations: number[];
 }
 
 /** Words that begin with the same letters count as forms of one word, as "expires" and "expired" do. */
@@ -27,7 +33,7 @@ const STEM_LETTERS = 4;
  * Returns the section that has the most of the keywords. Of several, it prefers the first whose
  * heading names the most keywords, which may be the page's title, or else the one with most matches.
  */
-export function bestSection(hit: Hit, keywords: string[]): Pick<Section, 'url' | 'excerpt'> {
+export function bestSection(hit: Hit, keywords: string[]): Excerpt {
   const content = hit.content.split(/\s+/);
   const keywordsIn = (text: string): number => countKeywords(text, keywords);
   const ranks = [
