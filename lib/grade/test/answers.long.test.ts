@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
 import { LIBRARY_ROOT } from '../../root';
+import { stopTrackingPromises } from '../../test/untracked-promises';
 import { questions } from '../questions';
 import { pageQuestions } from '../questions/check';
 import { exercise1 } from '../questions/exercise-1';
@@ -15,6 +16,8 @@ import {
   testModelAndWrongAnswers,
   testUnusualAnswers,
 } from './test-answers';
+
+stopTrackingPromises();
 
 // Each answer to exercise 4 starts a real PostgreSQL, and an answer to 4.1 runs on sixteen importers.
 for (const question of questions) {

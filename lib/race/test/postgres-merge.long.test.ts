@@ -3,8 +3,11 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { onPostgres, race, type RaceOptions, type RaceResult } from '..';
 import { type Database, startPostgres } from '../../real';
+import { stopTrackingPromises } from '../../test/untracked-promises';
 import { createPrograms, QUERIES, runProgram, seededPick } from './postgres-programs';
 import { type Handles, read, RESET, SCHEMA, session, table, write } from './transaction';
+
+stopTrackingPromises();
 
 type Shared = { db: ReturnType<typeof onPostgres> };
 

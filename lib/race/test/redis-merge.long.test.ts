@@ -6,7 +6,10 @@ import fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { onRedis, race, type RaceOptions, type RaceOutcome } from '..';
 import { startRedis } from '../../real';
+import { stopTrackingPromises } from '../../test/untracked-promises';
 import { type Operation, OPERATIONS, programOf, readKeys } from './redis-programs';
+
+stopTrackingPromises();
 
 type Options = RaceOptions<{ redis: ReturnType<typeof onRedis<Redis>> }>;
 type Case = [A: string[], B: string[], faults: Options['faults'], salt: number];

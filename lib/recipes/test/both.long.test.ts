@@ -7,8 +7,11 @@ import { describe, test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import { assertNoRace, clientState, onPostgres, onRedis, race } from '../../race';
 import { startPostgres, startRedis } from '../../real';
+import { stopTrackingPromises } from '../../test/untracked-promises';
 import { copyRecipe, createProject, indentedAfter, textOf } from './project';
 import { captureLog, HOUR, NO_TIMEOUTS, startFaultyProxy, withoutTimeouts } from './servers';
+
+stopTrackingPromises();
 
 const postgres = copyRecipe('postgres-lock');
 const redis = copyRecipe('redis-lock');

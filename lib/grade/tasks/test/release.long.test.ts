@@ -2,8 +2,11 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import type { Redis } from 'ioredis';
+import { stopTrackingPromises } from '../../../test/untracked-promises';
 import { checkRelease, type ReleaseAnswer } from '../release';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
+
+stopTrackingPromises();
 
 const SCRIPT = `
   if redis.call('get', KEYS[1]) == ARGV[1] then

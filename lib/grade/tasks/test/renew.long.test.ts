@@ -2,9 +2,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Redis } from 'ioredis';
 import { startRedis } from '../../../real';
+import { stopTrackingPromises } from '../../../test/untracked-promises';
 import { raceForLock } from '../race-for-lock';
 import { checkRenew, type RenewAnswer } from '../renew';
 import { testAnswers, testUnfinishedAnswers } from './race-answers';
+
+stopTrackingPromises();
 
 const SCRIPT = `
   if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end

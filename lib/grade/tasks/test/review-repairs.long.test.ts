@@ -2,6 +2,7 @@
 // The expected verdicts are model-labelled.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { stopTrackingPromises } from '../../../test/untracked-promises';
 import {
   checkLogin,
   checkPoints,
@@ -12,6 +13,8 @@ import {
   checkTransfer,
 } from '../../browser';
 import type { App, Login } from '../../browser';
+
+stopTrackingPromises();
 
 type Decision = 'approve' | 'request changes';
 type Store = Pick<App['db'], 'get' | 'set'>;

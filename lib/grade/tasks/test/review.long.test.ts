@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
+import { stopTrackingPromises } from '../../../test/untracked-promises';
 import { notAttempted } from '../../checks/question';
 import type { App, AppStore } from '../review/app';
 import * as checks from '../review/pull-requests';
@@ -8,6 +9,8 @@ import type { Code } from '../review/scenarios';
 import type { Login } from '../review/servers';
 import type { TaskCheck } from '../task';
 import { testAnswers } from './race-answers';
+
+stopTrackingPromises();
 
 const TOO_BROAD = /That lock is too broad/;
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
