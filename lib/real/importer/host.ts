@@ -58,12 +58,14 @@ export const host: Host = {
 let started = 0;
 
 /** Starts a pod as a process, which `SIGSTOP` freezes. */
-async function startPodProcess({ url }: Database, settings: PodSettings): Promise<Pod> {
+async function startPodProcess(db: Database, settings: PodSettings): Promise<Pod> {
+  // Our own server doesn't use TLS, and loading a company's certificates would double the start-up time.
+  const certificates = db.server && { NODE_EXTRA_CA_CERTS: '' };
   const server = await startServer({
     name: `pod ${++started}`,
     command: [process.execPath, join(__dirname, 'pod-main.js')],
     ready: settings.freezeAt ? lineOf('frozen', 'done') : lineOf('started'),
-    env: { DATABASE_URL: url, POD: JSON.stringify(settings) },
+    env: { ...certificates, DATABASE_URL: db.url, POD: JSON.stringify(settings) },
   });
   let isEnded = false;
 
