@@ -16,6 +16,7 @@ import {
   detailsIn,
   isLong,
   isUnit,
+  mayDownload,
   type Scope,
   selectTests,
   skipLine,
@@ -41,11 +42,11 @@ const WATCHED = ['--test', '--test-timeout=3600000'];
 /** A job can take a gigabyte of memory, and with more at once the slowest job decides the time anyway. */
 const MAX_JOBS_AT_ONCE = 8;
 
-/**
- * Only long tests download anything, so a download that has failed isn't tried again for each job.
- * With a company's certificates, each of the many Node processes would start a tenth of a second later.
- */
-const WITHOUT_DOWNLOADS = { LEASE_LAB_OFFLINE: '1', NODE_EXTRA_CA_CERTS: undefined };
+/** With a company's certificates, each of the many Node processes would start a tenth of a second later. */
+const WITHOUT_CERTIFICATES = { NODE_EXTRA_CA_CERTS: undefined };
+
+/** Only long tests download anything, so a download that has failed isn't tried again for each job. */
+const WITHOUT_DOWNLOADS = { ...WITHOUT_CERTIFICATES, LEASE_LAB_OFFLINE: '1' };
 
 interface Job {
   name: string;
@@ -139,7 +140,9 @@ function runTestFile(file: string): Promise<Ended> {
   const compiled = file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js');
   // Most unit tests end sooner than a second process would start.
   const options = isUnit(file) ? [] : WATCHED;
-  return run([...NODE, ...options, compiled], '.', isLong(file) ? {} : WITHOUT_DOWNLOADS);
+  const argv = [...NODE, ...options, compiled];
+  if (!isLong(file)) return run(argv, '.', WITHOUT_DOWNLOADS);
+  return run(argv, '.', mayDownload(file) ? {} : WITHOUT_CERTIFICATES);
 }
 
 /** Compares a shipped lesson, or a solution and its exercise, with a fresh run. */

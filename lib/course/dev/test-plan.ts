@@ -63,6 +63,27 @@ export function detailsIn(output: string): string {
 }
 
 /**
+ * Parts of the names of the long tests that need a company's certificates. They install packages, or
+ * they run a lesson that may download kube-apiserver.
+ */
+export const DOWNLOADING = [
+  'course/hub/test/',
+  'course/test/earlier-releases.long',
+  'course/test/jupyterlab.long',
+  'course/test/package.long',
+  'kernel/plain-tslab.long',
+  'race/test/orms.long',
+  'race/test/packages.long',
+  'real/servers/',
+  'test/lessons/edited.long',
+  'test/optional-lessons.long',
+];
+
+/** Returns whether a long test may download something. */
+export const mayDownload = (file: string): boolean =>
+  DOWNLOADING.some((part) => file.includes(part));
+
+/**
  * Parts of the names of the jobs that take longest, with the slowest first. If one of them started
  * last, the other cores would be idle until it ended.
  */

@@ -3,7 +3,15 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { manifest } from '../../manifest';
-import { detailsIn, selectTests, skipReasonsIn, SLOWEST, slowestFirst, tallyOf } from './test-plan';
+import {
+  detailsIn,
+  DOWNLOADING,
+  selectTests,
+  skipReasonsIn,
+  SLOWEST,
+  slowestFirst,
+  tallyOf,
+} from './test-plan';
 
 test('a scope and words select the test files', () => {
   const [unit, usual, long] = ['sim/a.unit.test.ts', 'real/b.test.ts', 'sim/c.long.test.ts'];
@@ -72,6 +80,14 @@ test('the slowest jobs start first, and each of them exists', () => {
   ];
   assert.deepEqual(
     SLOWEST.filter((part) => !files.some((file) => file.includes(part))),
+    [],
+  );
+});
+
+test('each long test that is listed as downloading exists', () => {
+  const files = readdirSync('lib', { recursive: true, encoding: 'utf8' });
+  assert.deepEqual(
+    DOWNLOADING.filter((part) => !files.some((file) => file.includes(part))),
     [],
   );
 });
