@@ -108,8 +108,16 @@ export class Hub {
   }
 
   private installHub(): void {
-    this.root.run(SYSTEM_PYTHON, '-m', 'venv', this.venv);
-    this.root.run(`${this.venv}/bin/pip`, 'install', '--quiet', ...PYTHON_PACKAGES);
+    this.root.run(SYSTEM_PYTHON, '-m', 'venv', '--without-pip', this.venv);
+    const python = `${this.venv}/bin/python`;
+    const install = ['pip', 'install', '--quiet', ...PYTHON_PACKAGES];
+    // Students can't write to this directory, so each of their servers would compile the modules again.
+    const uv = [resolve('.venv/bin/uv'), ...install, '--python', python, '--compile-bytecode'];
+    // uv takes a quarter of pip's time, but it fails if only pip knows the company's mirror.
+    if (this.root.attempt('env', 'UV_SYSTEM_CERTS=1', ...uv).status !== 0) {
+      this.root.run(python, '-m', 'ensurepip');
+      this.root.run(python, '-m', ...install);
+    }
     this.root.run('npm', 'install', '--global', '--prefix', this.venv, PROXY);
   }
 
