@@ -60,7 +60,7 @@ describe('small notebooks', () => {
     const outputs = await kernel.runInNotebook('d2', notebook);
     assert.deepEqual(
       outputs.flatMap(({ earlier = [] }) => earlier),
-      ['The kernel is first running 1 earlier cell that this one needs.'],
+      ['The kernel is running 1 earlier cell that this one needs.'],
     );
   });
 
@@ -72,14 +72,14 @@ describe('small notebooks', () => {
     };
     const [error, ...others] = await run('e3', notebook);
     assert.match(error, /^This cell was not run, because it needs an earlier cell, which has an/);
-    assert.match(error, /is 2 code cells above this one, and it defines e\.[^]*\nSyntaxError: /);
+    assert.match(error, /is 2 code cells above this one, and it defines `e`\.[^]*\nSyntaxError: /);
     assert.deepEqual(others, []);
     assert.match((await run('e3', notebook))[0], /^The cell that defines e has an error to fix/);
   });
 
   test("an earlier cell that couldn't start is tried again after a fix", async () => {
     const [error] = await run('f2', { f1: "const f: number = '';", f2: 'f' });
-    assert.match(error, /the previous code cell, and it defines f\.[^]*TS2322/);
+    assert.match(error, /the previous code cell, and it defines `f`\.[^]*TS2322/);
     assert.deepEqual(await run('f2', { f1: 'const f = 1;', f2: 'f' }), [RAN_ONE, '1']);
   });
 
@@ -93,8 +93,11 @@ describe('small notebooks', () => {
 
   test('Stop ends the earlier cells, and the cell itself does not run', async () => {
     const notebook = { i1: 'for (;;); const i = 1;', i2: 'const j = i;', i3: 'console.log(j)' };
-    const [error, ...others] = await run('i3', notebook, 'is first running');
-    assert.match(error, /an earlier cell, which was stopped\.\nThat cell is 2 code cells above/);
+    const [error, ...others] = await run('i3', notebook, 'is running');
+    assert.match(
+      error,
+      /an earlier cell, which was stopped\.\nThe earlier cell is 2 code cells above/,
+    );
     assert.deepEqual(others, []);
   });
 });

@@ -20,7 +20,7 @@ export async function runEarlierCells(
     count === 0
       ? 'the imports that this cell needs from earlier cells'
       : `${count} earlier ${count === 1 ? 'cell' : 'cells'} that this one needs`;
-  line.show(`The kernel is first running ${needed}.`);
+  line.show(`The kernel is running ${needed}.`);
   for (const prerequisite of prerequisites) {
     const error = await run(prerequisite);
     if (!error) continue;
@@ -35,15 +35,15 @@ export async function runEarlierCells(
 function describeFailure(error: CellError, { cellsAbove, defines }: Prerequisite): CellError {
   const place =
     cellsAbove === 1 ? 'the previous code cell' : `${cellsAbove} code cells above this one`;
-  const which = `That cell is ${place}${defines ? `, and it defines ${defines}` : ''}.`;
+  const which = `The earlier cell is ${place}${defines ? `, and it defines \`${defines}\`` : ''}.`;
   const lead = 'This cell was not run, because it needs an earlier cell';
   const traceback =
     error.ename === STOPPED.ename
-      ? [`${lead}, which was stopped.`, which, 'Run that cell, and then run this cell again.']
+      ? [`${lead}, which was stopped.`, which, 'Run the earlier cell, and then rerun this one.']
       : [
           `${lead}, which has an error.`,
           which,
-          'Fix the following error and run that cell, and then run this cell again.',
+          'Fix the error below, run the earlier cell, and then rerun this one.',
           '',
           ...error.traceback,
         ];
