@@ -24,7 +24,9 @@ export function saveInTurn({ docRegistry }) {
     context.save = () => {
       // A failure also cancels the waiting saves, which would only repeat its dialog.
       const turn = (queue = queue.then(save));
-      turn.catch(() => queue === turn && (queue = Promise.resolve()));
+      turn.catch(() => {
+        if (queue === turn) queue = Promise.resolve();
+      });
       return turn;
     };
   });
