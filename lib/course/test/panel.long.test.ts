@@ -189,7 +189,8 @@ describe('progress in JupyterLab', needsBrowser, () => {
     await lab.close();
   });
 
-  test('a second window shows the same progress, and follows a reset', async () => {
+  test('a second window shows the same progress, and an open lesson follows a reset', async () => {
+    await lab.open(fileOf('11'));
     const second = await lab.openWindow();
     await untilStatus('11', '1 of 2 tasks passed', second);
     await untilStatus('04', '1 task', second);
@@ -199,6 +200,13 @@ describe('progress in JupyterLab', needsBrowser, () => {
       await untilStatus('11', '2 tasks', window);
     }
     await second.page.close();
+    const text = lab.page.locator('.jp-MarkdownCell', { hasText: 'Show our answer' });
+    await lab.page.waitForFunction(() =>
+      window.jupyterapp.shell.currentWidget.model.toString().includes('return notAttempted()'),
+    );
+    await lab.scrollTo('md-when-does-a-token-have-to-grow');
+    await text.getByRole('button', { name: /^Continue/ }).waitFor();
+    await lab.close();
   });
 
   test('an update keeps the progress, and brings in a new title', needsHistory, async (t) => {

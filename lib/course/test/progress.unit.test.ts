@@ -73,8 +73,19 @@ test('a saved grade decides for as long as the exercise has the code that was gr
     unchecked: 0,
   });
   assert.deepEqual(progressOf(checked, gradeOf(checked, 'failed')), { passed: 0, unchecked: 0 });
+  assert.equal(progressOf([...unchecked, code('')], gradeOf(unchecked, 'passed')).passed, 1);
   const edited = [code("const mine = 'A';"), check([])];
   assert.deepEqual(progressOf(edited, gradeOf(unchecked, 'passed')), { passed: 0, unchecked: 1 });
+});
+
+test("a pass of release 1.0.0 doesn't count if that release's grade disagrees", () => {
+  const passedWith = (line: string) => {
+    const grade = code('', 'ts-await-grade-1', [
+      { data: { 'text/plain': `1.4 ✗ failed\n${line}` } },
+    ]);
+    return progressOf([code(RIGHT), check(oldPass)], [grade]).passed;
+  };
+  assert.deepEqual(['1.5 A title ✓ passed', '1.5 A title ✗ failed'].map(passedWith), [1, 0]);
 });
 
 test('an untouched course has titles, and nothing done', needsShipped(), () => {

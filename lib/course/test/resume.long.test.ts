@@ -110,8 +110,12 @@ while (!existsSync('go')) await new Promise((next) => setTimeout(next, 20));
     await lab.page.locator('.jp-Dialog').getByRole('button').last().click();
     await untilOpen(lab, lessons('00 01 02 04'));
 
-    await lab.page.unrouteAll();
+    // The failed save isn't repeated, so no dialog blocks this click.
     await lab.open(lesson('04'));
+    await untilOpen(lab, lessons('00 01 02 04'));
+    await lab.page.locator(`.lm-TabBar-tab[title*="${lesson('00')}"]`).click();
+    await lab.page.unrouteAll();
+    for (const path of lessons('01 02 04')) await lab.open(path);
     await untilOpen(lab, lessons('01 02 04'));
     assert.equal(course.cells(lesson('00'))[cell], '// unsaved');
   });
@@ -122,6 +126,13 @@ while (!existsSync('go')) await new Promise((next) => setTimeout(next, 20));
       .click();
     await lab.open(lesson('06'));
     await untilOpen(lab, lessons('02 04 06'));
+  });
+
+  test('a notebook whose kernel was shut down by hand closes too', async () => {
+    await lab.page.evaluate(() => window.jupyterapp.shell.currentWidget.sessionContext.shutdown());
+    for (const path of lessons('02 04 01')) await lab.open(path);
+    await untilOpen(lab, lessons('01 02 04'));
+    for (const path of lessons('02 04 06')) await lab.open(path);
   });
 
   test('a second window resumes, and keeps the kernel that the first one leaves behind', async () => {

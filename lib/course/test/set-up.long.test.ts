@@ -153,7 +153,7 @@ test('update runs even if an interrupted update has yet to write platform.mjs', 
 
 test("package.json's engines are the README's versions of Node", () => {
   const course = new Directory('.');
-  const [, older, newer] = /Node (\d+\.\d+), (\d+\.\d+) or newer/.exec(course.read('README.md'))!;
+  const [, older, newer] = /Node \((\d+\.\d+), (\d+\.\d+) or newer/.exec(course.read('README.md'))!;
   const { engines } = JSON.parse(course.read('package.json'));
   assert.deepEqual(engines, { node: `^${older}.0 || >=${newer}.0` });
 });

@@ -47,9 +47,12 @@ export interface Context {
     session: { kernel: Kernel | null } | null;
     ready: Promise<void>;
     isReady: boolean;
+    hasNoKernel: boolean;
     kernelChanged: Signal;
   };
+  contentsModel: { hash?: string } | null;
   save(): Promise<void>;
+  revert(): Promise<void>;
 }
 
 /** A notebook's tab. */
@@ -88,7 +91,7 @@ export interface Registry {
 }
 
 export interface Contents {
-  get(path: string, options?: object): Promise<{ content: unknown }>;
+  get(path: string, options?: object): Promise<{ content: unknown; hash?: string }>;
   fileChanged: Signal;
 }
 

@@ -1,5 +1,5 @@
 // Covers a task's explanation until the task passes or the reader asks for it.
-import { forEachPanel } from './notebooks.mjs';
+import { forEachLoad } from './notebooks.mjs';
 import { isTask, verdictOf } from './progress.mjs';
 /** @import { App, Packages, Panel } from './api.js' */
 
@@ -18,7 +18,8 @@ export function coverExplanations({ docRegistry }, { NotebookActions }) {
       if (verdictOf(task, cells)?.result === 'passed') covers.get(panel)?.get(task.id)?.();
     }
   };
-  forEachPanel(docRegistry, (panel, { model }) => {
+  forEachLoad(docRegistry, (panel, { model }) => {
+    covers.get(panel)?.forEach((uncover) => uncover());
     const { cells } = model.toJSON();
     const tasks = cells.flatMap((cell, index) =>
       isTask(cell) ? [/** @type {const} */ ([cell.id, cover(panel, cells[index + 1]?.id)])] : [],

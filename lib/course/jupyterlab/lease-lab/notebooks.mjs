@@ -40,6 +40,32 @@ export function forEachPanel(registry, prepare) {
   });
 }
 
+/**
+ * Is like `forEachPanel`, but calls `prepare` again whenever the notebook is reloaded from its file.
+ *
+ * @param {Registry} registry @param {(panel: Panel, context: Context) => void} prepare
+ */
+export function forEachLoad(registry, prepare) {
+  forEachPanel(registry, (panel, context) => {
+    const revert = context.revert.bind(context);
+    context.revert = async () => {
+      await revert();
+      if (!panel.isDisposed) prepare(panel, context);
+    };
+    prepare(panel, context);
+  });
+}
+
+/** Returns whether a notebook is still loading, its kernel is starting, or a cell is running. @param {Panel} panel */
+export function isBusy({ content, context: { isReady, sessionContext } }) {
+  return (
+    !isReady ||
+    (!sessionContext.isReady && !sessionContext.hasNoKernel) ||
+    sessionContext.session?.kernel?.status === 'busy' ||
+    content.widgets.some(({ model }) => model.executionState === 'running')
+  );
+}
+
 /** Returns the tabs of all open notebooks. @param {Shell} shell */
 export function panelsIn(shell) {
   const tabs = [...shell.widgets('main')].filter((tab) => tab.context?.model.cells);

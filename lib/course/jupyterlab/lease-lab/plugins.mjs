@@ -1,9 +1,10 @@
 // Lists the parts of the extension.
 import { coverExplanations } from './continue.mjs';
-import { readCourse } from './course.mjs';
+import { filesOf, readCourse } from './course.mjs';
 import { recordOldPasses } from './old-passes.mjs';
 import { addCoursePanel } from './panel.mjs';
 import { hideExplanations } from './predictions.mjs';
+import { reloadChangedNotebooks } from './reloading.mjs';
 import { sendCodeOfAllCells } from './requests.mjs';
 import { resume } from './resume.mjs';
 import { saveInTurn, saveOnLeaving, saveVerdicts } from './saving.mjs';
@@ -27,7 +28,8 @@ async function guideThroughCourse(app, packages, restorer) {
   void resume(app, course[0].file, isNewVisit).then(async () => {
     const { fresh } = await app.shell.restored;
     if (isNewVisit || fresh) app.shell.activateById(panel.id);
-    closeOldNotebooks(app, packages, course);
+    closeOldNotebooks(app, packages, filesOf(course));
+    reloadChangedNotebooks(app, filesOf(course));
   });
 }
 

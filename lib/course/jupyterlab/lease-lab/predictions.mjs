@@ -1,5 +1,5 @@
 // Keeps a prediction's explanation hidden for as long as its result is.
-import { forEachPanel } from './notebooks.mjs';
+import { forEachLoad } from './notebooks.mjs';
 /** @import { App } from './api.js' */
 
 /**
@@ -11,7 +11,7 @@ import { forEachPanel } from './notebooks.mjs';
  * @param {App} app
  */
 export function hideExplanations({ docRegistry }) {
-  forEachPanel(docRegistry, ({ content }, { model }) => {
+  forEachLoad(docRegistry, ({ content }, { model }) => {
     // JupyterLab replaces a cell that is moved, so we remember the ids.
     const pairs = content.widgets.flatMap((cell, index, cells) => {
       const next = cells[index + 1]?.model;

@@ -88,20 +88,37 @@ function resultOf(check, cells) {
 }
 
 /**
+ * Returns whether a check's pass and a grade, both from release 1.0.0, disagree. Neither of them says
+ * which code it judged.
+ *
+ * @param {SavedCell} check @param {SavedCell[]} solution
+ */
+function isDisputed(check, solution) {
+  if (!check.outputs?.some(isOldPass)) return false;
+  const { outputs = [] } = solution.find(({ id }) => id?.includes('await-grade')) ?? {};
+  const lines = outputs.flatMap(({ data }) => joined(data?.['text/plain']).split('\n'));
+  return lines.some((line) => line.includes(`${questionOf(check)} `) && !line.includes('✓'));
+}
+
+/**
  * Returns a notebook's progress. If the exercise's solution holds a grade of exactly this code, the
  * grade decides, because the learner may have been graded without running the checks.
  *
  * @param {SavedCell[]} cells @param {SavedCell[]} [solution] @returns {Progress}
  */
 export function progressOf(cells, solution = []) {
-  const code = JSON.stringify(codeOf(cells));
+  /** @param {string[]} code */
+  const withoutEmptyCells = (code) => JSON.stringify(code.filter(Boolean));
+  const present = withoutEmptyCells(codeOf(cells));
   const grade = solution
     .flatMap(({ outputs = [] }) => outputs)
     .flatMap(({ metadata }) => metadata?.lease_lab?.grades ?? [])
-    .find((each) => JSON.stringify(each.code) === code);
+    .find((each) => withoutEmptyCells(each.code) === present);
   const results = grade
     ? Object.values(grade.results)
-    : checksIn(cells).map((check) => resultOf(check, cells));
+    : checksIn(cells).map((check) =>
+        isDisputed(check, solution) ? 'unchecked' : resultOf(check, cells),
+      );
   /** @param {string} wanted */
   const count = (wanted) => results.filter((result) => result === wanted).length;
   return { passed: count('passed'), unchecked: count('unchecked') };

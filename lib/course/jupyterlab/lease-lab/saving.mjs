@@ -33,14 +33,18 @@ export function saveInTurn({ docRegistry }) {
 }
 
 /**
- * Saves a notebook that has changed, unless the reader has turned autosave off.
+ * Saves a notebook that has changed, unless the reader has turned autosave off. JupyterLab shows any
+ * error in a dialog, so a failure is only returned.
  *
- * @param {App} app @param {Context} context
+ * @param {App} app @param {Context} context @returns {Promise<'saved' | 'skipped' | 'failed'>}
  */
 export async function autosave({ commands }, context) {
-  if (context.isDisposed || !context.model.dirty || !isOurs(context)) return;
-  if (!commands.isToggled('docmanager:toggle-autosave')) return;
-  await context.save().catch(() => {}); // JupyterLab has already shown the error in a dialog.
+  if (context.isDisposed || !context.model.dirty || !isOurs(context)) return 'skipped';
+  if (!commands.isToggled('docmanager:toggle-autosave')) return 'skipped';
+  return context.save().then(
+    () => 'saved',
+    () => 'failed',
+  );
 }
 
 /**

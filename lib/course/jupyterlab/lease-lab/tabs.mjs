@@ -1,17 +1,14 @@
 // Closes the course's notebooks that the learner has left behind, and ends their kernels.
-import { filesOf } from './course.mjs';
-import { forEachPanel, panelsIn } from './notebooks.mjs';
+import { forEachPanel, isBusy, panelsIn } from './notebooks.mjs';
 import { autosave } from './saving.mjs';
 /** @import { App, Packages, Panel } from './api.js' */
-/** @import { Entry } from './course.mjs' */
 
 /** This leaves room for an exercise, its solution and a lesson in which to look something up. */
 const MAX_NOTEBOOKS = 3;
 
-/** @param {App} app @param {Packages} packages @param {Entry[]} course */
-export function closeOldNotebooks(app, { SessionAPI }, course) {
+/** @param {App} app @param {Packages} packages @param {string[]} files the course's notebooks */
+export function closeOldNotebooks(app, { SessionAPI }, files) {
   const { shell, docRegistry, serviceManager } = app;
-  const files = filesOf(course);
   const restored = panelsIn(shell);
   /** The paths of the notebooks to keep, with the most recently used first. */
   let recent = restored.map(({ context }) => context.path).reverse();
@@ -19,10 +16,16 @@ export function closeOldNotebooks(app, { SessionAPI }, course) {
   const isOld = (path) => files.includes(path) && !recent.includes(path);
   const oldPanels = () => panelsIn(shell).filter(({ context }) => isOld(context.path));
 
+  /** The old notebooks whose save failed or was cancelled. Another attempt would repeat its dialog. @type {Set<string>} */
+  const unsavable = new Set();
+
   const closeOld = async () => {
     // A cell may have finished after the learner left its tab, which has changed the notebook again.
-    const finished = oldPanels().filter((panel) => !isInUse(panel));
-    await Promise.all(finished.map(({ context }) => autosave(app, context)));
+    for (const panel of oldPanels()) {
+      const { context } = panel;
+      if (isInUse(panel) || unsavable.has(context.path)) continue;
+      if ((await autosave(app, context)) === 'failed') unsavable.add(context.path);
+    }
     const sessions = await SessionAPI.listRunning(serviceManager.serverSettings);
     // Nothing is awaited from here on, so the learner can't return to a tab while it is being closed.
     const endings = files.filter(isOld).map((path) => {
@@ -46,6 +49,7 @@ export function closeOldNotebooks(app, { SessionAPI }, course) {
   const update = () => {
     const paths = new Set([shell.currentWidget?.context?.path ?? '', ...recent]);
     recent = [...paths].filter((path) => files.includes(path)).slice(0, MAX_NOTEBOOKS);
+    for (const path of recent) unsavable.delete(path);
     // After a failure, such as a lost connection, the learner's next move tries again.
     closing = closing.then(closeOld).catch(console.warn);
   };
@@ -57,12 +61,5 @@ export function closeOldNotebooks(app, { SessionAPI }, course) {
   update();
 }
 
-/** A kernel that is still starting counts too, because it would outlive its tab. @param {Panel} panel */
-function isInUse({ isVisible, content, context: { sessionContext } }) {
-  return (
-    isVisible ||
-    !sessionContext.isReady ||
-    sessionContext.session?.kernel?.status === 'busy' ||
-    content.widgets.some(({ model }) => model.executionState === 'running')
-  );
-}
+/** @param {Panel} panel */
+const isInUse = (panel) => panel.isVisible || isBusy(panel);
