@@ -28,6 +28,16 @@ const verdict = (result: string, ...judged: string[]) => [
 const pass = verdict('passed', CHECK, RIGHT);
 const oldPass = [{ data: { 'text/plain': ['✓ Right. ', 'Well done.'] }, metadata: {} }];
 const literal = "await check('1.5', 'AB')";
+const TOKEN = 'await checkToken(mine)';
+const task = (source: string, outputs: object[]) => code(source, 'ts-task-token', outputs);
+const passedTask = (source: string) => task(source, verdict('passed', source));
+const passedPuzzle = (world: string) => [
+  code(world),
+  {
+    ...code('play()', 'puzzle', verdict('passed', 'play()', world)),
+    metadata: { lease_lab: { level: { name: 'leader-address' } } },
+  },
+];
 
 const CASES: Record<string, [cells: ReturnType<typeof code>[], passed: number, unchecked: number]> =
   {
@@ -52,6 +62,30 @@ const CASES: Record<string, [cells: ReturnType<typeof code>[], passed: number, u
       1,
       0,
     ],
+    'a pass of release 1.0.0 below a stub': [
+      [code('const mine = notAttempted();'), check(oldPass)],
+      0,
+      0,
+    ],
+    'a pass of release 1.0.0 and a stub in a comment': [
+      [code(`${RIGHT} // notAttempted()`), check(oldPass)],
+      1,
+      0,
+    ],
+    "a task's pass of release 1.0.0": [[task(TOKEN, oldPass)], 1, 0],
+    "a task's pass of release 1.0.0 below its stub": [
+      [task(`const mine = notAttempted();\n${TOKEN}`, oldPass)],
+      0,
+      0,
+    ],
+    'a task with a check of its own': [[passedTask(`checkOwner();\n${TOKEN}`)], 1, 0],
+    "a task that ends with another task's check": [
+      [passedTask(`${TOKEN}\nawait checkRelease(other)`)],
+      0,
+      0,
+    ],
+    'a puzzle whose world is in an earlier cell': [passedPuzzle('puzzles.leaderAddress(s)'), 1, 0],
+    "a puzzle with another puzzle's world": [passedPuzzle('puzzles.markedRecord(s)'), 0, 0],
     'a value that only the check has': [
       [code('const mine = notAttempted();'), check(verdict('passed', literal), literal)],
       0,
@@ -93,6 +127,22 @@ test('an untouched course has titles, and nothing done', needsShipped(), () => {
     const [cells, graded] = [file, solution].map((path) => path && JSON.parse(shipped(path)).cells);
     assert.deepEqual(progressOf(cells, graded), { passed: 0, unchecked: 0 }, file);
     assert.ok(titleOf(cells), file);
+  }
+});
+
+test('a task or puzzle counts its own pass, but not one that was pasted', needsShipped(), () => {
+  for (const { file } of manifest.filter(({ kind }) => kind === 'lesson')) {
+    const { cells } = JSON.parse(shipped(file));
+    const tasks = checksIn(cells);
+    for (const [target, pasted] of tasks.flatMap((one) => tasks.map((other) => [one, other]))) {
+      // Lesson 11's second puzzle gets its world from an earlier cell.
+      const earlier = codeOf(cells.slice(0, cells.indexOf(pasted) + 1)).reverse();
+      const world = pasted.metadata?.lease_lab?.level && earlier.find((c) => /puzzles\./.test(c));
+      const outputs = verdict('passed', ...codeOf([pasted]), ...(world ? [world] : []));
+      const others = cells.filter((cell: object) => cell !== target);
+      const { passed } = progressOf([{ ...target, source: pasted.source, outputs }, ...others]);
+      assert.equal(passed, Number(target === pasted), `${pasted.id} in ${target.id}`);
+    }
   }
 });
 

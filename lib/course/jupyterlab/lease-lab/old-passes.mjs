@@ -1,6 +1,6 @@
 // Lets an edit withdraw a pass that was saved with release 1.0.0.
 import { forEachPanel } from './notebooks.mjs';
-import { answerOf, checksIn, codeOf, isOldPass } from './progress.mjs';
+import { checksIn, codeOf, isOldPass, recordOfOldPass } from './progress.mjs';
 /** @import { App } from './api.js' */
 
 /**
@@ -19,8 +19,8 @@ export function recordOldPasses({ docRegistry }) {
       if (context.isDisposed || passes.length === 0) return;
       if (codeOf(model.toJSON().cells).join() === codeOf(cells).join()) return;
       for (const check of passes.splice(0)) {
-        const code = [...codeOf([check]), answerOf(check, cells) ?? []].flat();
-        const metadata = { lease_lab: { result: 'passed', code } };
+        // An empty record keeps a pass below a stub from counting once the stub has been replaced.
+        const metadata = { lease_lab: recordOfOldPass(check, cells) ?? {} };
         const outputs = [...model.cells].find(({ id }) => id === check.id)?.outputs;
         outputs?.toJSON().forEach((output, index) => {
           if (isOldPass(output)) outputs.set(index, { ...output, metadata });

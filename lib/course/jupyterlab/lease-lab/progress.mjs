@@ -5,7 +5,7 @@
  * @typedef {{ exercise: string, results: Record<string, string>, code: string[] }} Grade
  * @typedef {{ result?: string, code?: string[], grades?: Grade[] }} VerdictRecord
  * @typedef {{ data?: Record<string, unknown>, metadata?: { lease_lab?: VerdictRecord } }} SavedOutput
- * @typedef {{ id?: string, cell_type: string, source: string | string[], metadata?: { lease_lab?: { level?: object } }, outputs?: SavedOutput[] }} SavedCell
+ * @typedef {{ id?: string, cell_type: string, source: string | string[], metadata?: { lease_lab?: { level?: { name: string } } }, outputs?: SavedOutput[] }} SavedCell
  * @typedef {{ passed: number, unchecked: number }} Progress `unchecked` counts the answers that have changed since their last verdict.
  */
 
@@ -66,15 +66,48 @@ export function isOldPass({ data, metadata }) {
 }
 
 /**
+ * Returns the record that a pass of release 1.0.0 lacks. We assume that the present code earned the
+ * pass, unless that code is a stub.
+ *
+ * @param {SavedCell} check @param {SavedCell[]} cells @returns {VerdictRecord | undefined}
+ */
+export function recordOfOldPass(check, cells) {
+  if (!check.outputs?.some(isOldPass)) return undefined;
+  const code = [...codeOf([check]), answerOf(check, cells) ?? []].flat();
+  return code.some(isStub) ? undefined : { result: 'passed', code };
+}
+
+/** @param {string} code */
+function isStub(code) {
+  return code.replace(/\/\/.*/g, '').includes('notAttempted()');
+}
+
+/**
+ * Returns whether a verdict belongs to another task or puzzle, whose text was pasted into this cell.
+ * A task's id and a level's name say what they call: `ts-task-repair` ends with a check such as
+ * `checkStoresToRepair`, and the level `aws-dns` uses `puzzles.awsDns`.
+ *
+ * @param {SavedCell} task @param {string[]} judged the code that earned the verdict
+ */
+function isPasted({ id = '', source, metadata }, judged) {
+  const own = metadata?.lease_lab?.level?.name ?? id.replace('ts-task-', '');
+  const checks = [...joined(source).matchAll(/^await (check[A-Z]\w*)\(/gm)].slice(-1);
+  const calls = checks.length > 0 ? checks : [...judged.join().matchAll(/\bpuzzles\.(\w+)\(/g)];
+  const names = calls.map(([, name]) => name.toLowerCase());
+  return names.length > 0 && !names.some((name) => name.endsWith(own.replaceAll('-', '')));
+}
+
+/**
  * Returns the record of a check's verdict, unless the code that earned it has been edited or deleted.
  *
  * @param {SavedCell} check @param {SavedCell[]} cells @returns {VerdictRecord | undefined}
  */
-export function verdictOf({ outputs = [] }, cells) {
+export function verdictOf(check, cells) {
   const present = codeOf(cells);
-  if (outputs.some(isOldPass)) return { result: 'passed', code: present };
-  const record = outputs.findLast(({ metadata }) => metadata?.lease_lab)?.metadata?.lease_lab;
-  return record?.code?.every((code) => present.includes(code)) ? record : undefined;
+  const recorded = check.outputs?.findLast(({ metadata }) => metadata?.lease_lab);
+  const record = recorded?.metadata?.lease_lab ?? recordOfOldPass(check, cells);
+  if (!record?.code?.every((code) => present.includes(code))) return undefined;
+  return isTask(check) && isPasted(check, record.code) ? undefined : record;
 }
 
 /** @param {SavedCell} check @param {SavedCell[]} cells */
@@ -84,7 +117,7 @@ function resultOf(check, cells) {
   const answer = answerOf(check, cells);
   if (answer === undefined) return 'unchecked';
   if (verdict?.code?.includes(answer)) return verdict.result;
-  return answer.includes('notAttempted()') ? 'not attempted' : 'unchecked';
+  return isStub(answer) ? 'not attempted' : 'unchecked';
 }
 
 /**
