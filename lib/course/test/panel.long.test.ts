@@ -166,8 +166,9 @@ describe('progress in JupyterLab', needsBrowser, () => {
 
   test('a pass that release 1.0.0 saved counts until its answer is edited', async () => {
     const notebook = JSON.parse(course.read(fileOf('04')));
-    const [output] = notebook.cells.find(({ id }: any) => id === 'ts-task-token').outputs;
-    output.data = { 'text/plain': ['✓ Right. Your tokens are in order.'] };
+    const task = notebook.cells.find(({ id }: any) => id === 'ts-task-token');
+    task.source = task.source.map((line: string) => line.replace('notAttempted()', 'myToken()'));
+    task.outputs[0].data = { 'text/plain': ['✓ Right. Your tokens are in order.'] };
     course.write({ [fileOf('04')]: textOf(notebook) });
     await lab.open(fileOf('04'));
     await untilStatus('04', '✓ 1 of 1 task passed');
