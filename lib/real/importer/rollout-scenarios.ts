@@ -29,12 +29,15 @@ function lateWrite(a: PodVersion, b: PodVersion): Scenario {
   };
 }
 
-const PAIRS: Record<string, Scenario> = {
-  'A old, B old': lateWrite('old', 'old'),
-  'A old, B new': lateWrite('old', 'new'),
-  'A new, B old': lateWrite('new', 'old'),
-  'A new, B new': lateWrite('new', 'new'),
-};
+/** What a table's headings call the pods from before and after the change. */
+export type VersionNames = [before: string, after: string];
+
+const pairsOf = ([before, after]: VersionNames): Record<string, Scenario> => ({
+  [`A ${before}, B ${before}`]: lateWrite('old', 'old'),
+  [`A ${before}, B ${after}`]: lateWrite('old', 'new'),
+  [`A ${after}, B ${before}`]: lateWrite('new', 'old'),
+  [`A ${after}, B ${after}`]: lateWrite('new', 'new'),
+});
 
 const LEFTOVERS: Record<string, Scenario> = {
   'a frozen pod resumes': lateWrite('new', 'old'),
@@ -68,12 +71,15 @@ const PRICES = {
  * new pods. In stage 1, pod A acquires the lock for Monday's file and freezes, and pod B imports
  * Tuesday's file. A resumes in the row's stage.
  */
-export async function runAcrossStages(postgres: Database): Promise<Record<string, string>[]> {
+export async function runAcrossStages(
+  postgres: Database,
+  names: VersionNames,
+): Promise<Record<string, string>[]> {
   const rows: Record<string, string>[] = [];
   for (const stage of [1, 2, 3, 4]) {
     const row: Record<string, string> = { stage: String(stage) };
     const stages = laterStages().slice(0, stage - 1);
-    for (const { name, outcome, prices } of await play(postgres, PAIRS, stages)) {
+    for (const { name, outcome, prices } of await play(postgres, pairsOf(names), stages)) {
       const stopped = outcome === 'denied' ? '✓ no privilege' : '✓ rejected';
       row[name] = prices === 'tuesday' ? stopped : PRICES[prices];
     }

@@ -5,7 +5,7 @@ import { createShop, replaceWritePrices, type Shop } from './shop';
 
 /**
  * Until this stage, `fence`, `incoming` and `upload` can all be wrong, because old pods ignored them
- * and stage 1 let stale pods change them. Lesson 15 shows the same statements.
+ * and stage 1 let stale pods change them. Lesson 15 and `rollout.sql` have the same statements.
  *
  * `fence` has to exceed the lock's token. If it were equal, a holder that had lost its first batch
  * could go on to publish the rest. The table lock keeps a pod from acquiring the next token and
@@ -27,7 +27,7 @@ export const STAGE_4 = `
   FROM import_lock l WHERE l.store_id = c.store_id;
 
   -- Reject every file that is older than the store's newest upload.
-  UPDATE store_catalogue c SET upload = n.upload - 1
+  UPDATE store_catalogue c SET upload = greatest(n.upload, c.upload) - 1
   FROM newest_upload n WHERE n.store_id = c.store_id;
   COMMIT`;
 

@@ -167,13 +167,23 @@ test('each part of stage 4 is needed, and a fence that equals the token is too l
   ];
   assert.deepEqual(await failures(STAGE_4), []);
   assert.deepEqual(await failures(STAGE_4.replace('l.token + 1', 'l.token')), [batch]);
-  assert.deepEqual(await failures(STAGE_4.replace('n.upload - 1', 'c.upload')), [
+  assert.deepEqual(await failures(STAGE_4.replace(/greatest.* - 1/, 'c.upload')), [
     redelivery,
     repair,
   ]);
   const onlyRaisesFence = `UPDATE store_catalogue c SET fence = l.token, incoming = '{}'
     FROM import_lock l WHERE l.store_id = c.store_id AND c.fence < l.token`;
   assert.deepEqual(await failures(onlyRaisesFence), [redelivery, batch, repair]);
+});
+
+test("an outdated list of uploads doesn't let stage 4 restore old prices", async (t) => {
+  const shop = await open(t);
+  await importNow(shop, tuesday);
+  await shop.query(`DROP VIEW newest_upload;
+    CREATE TABLE newest_upload AS SELECT 1 AS store_id, ${monday.upload} AS upload`);
+  for (const stage of laterStages()) await stage(shop);
+  assert.equal(await importNow(shop, monday), 'superseded');
+  assert.equal(await importNow(shop, tuesday), 'imported');
 });
 
 test('stage 4 discards staged prices, so that they do not reach the next file', async (t) => {
@@ -290,6 +300,23 @@ test('runRollout still returns its four rows', async () => {
     ['tokens are checked', '✗ old prices', '✗ old prices', '✗ old prices', '✓ refused'],
     ['UPDATE is revoked', 'B fails', 'A fails', 'B fails', '✓ refused'],
   ]);
+});
+
+test("the table across stages calls the pods old and new, unless it's given names", async () => {
+  const [first] = await runRollout(postgres, 'across stages');
+  const columns = ['stage', 'A old, B old', 'A old, B new', 'A new, B old', 'A new, B new'];
+  assert.deepEqual(Object.keys(first), columns);
+});
+
+test('after a script has changed only prices, a repair has to lower `upload`', async (t) => {
+  const night = await startNight(postgres);
+  t.after(night.end);
+  await night.import('pod-a', 17, 'tuesday');
+  await night.query('UPDATE store_catalogue SET prices = $1 WHERE store_id = 17', [monday.prices]);
+  assert.equal(await night.import('pod-a', 17, 'tuesday'), 'superseded');
+  await night.query('UPDATE store_catalogue SET upload = upload - 1 WHERE store_id = 17');
+  assert.equal(await night.import('pod-a', 17, 'tuesday'), 'imported');
+  assert.deepEqual(await pricesOf(night, 17), tuesday.prices);
 });
 
 test('after the script has run, a pod can import a file that is not the newest', async (t) => {

@@ -3,7 +3,7 @@ import { type PodContext, createPodContext } from './import-file';
 import type { ImporterName } from './importers';
 import { type Day, readPriceFile } from './price-file';
 import { PODS, type PodVersion } from './rollout-pods';
-import { runAcrossStages } from './rollout-scenarios';
+import { runAcrossStages, type VersionNames } from './rollout-scenarios';
 import { createShop, type Shop } from './shop';
 
 /** The rollout up to stage 3. `importer` sets what the database compares, and `sql` sets the pods' rights. */
@@ -38,16 +38,20 @@ export function runRollout(postgres: Database): Promise<Record<string, string>[]
 /**
  * Returns a table row for each of the rollout's four stages. Pod A freezes and pod B imports in
  * stage 1, and A stays frozen until the row's stage.
+ *
+ * @param names what the columns call the two versions, which is `old` and `new` by default
  */
 export function runRollout(
   postgres: Database,
   freeze: 'across stages',
+  names?: VersionNames,
 ): Promise<Record<string, string>[]>;
 export async function runRollout(
   postgres: Database,
   freeze?: 'across stages',
+  names: VersionNames = ['old', 'new'],
 ): Promise<Record<string, string>[]> {
-  if (freeze === 'across stages') return runAcrossStages(postgres);
+  if (freeze === 'across stages') return runAcrossStages(postgres, names);
   const rows: Record<string, string>[] = [];
   for (const { stage, importer, sql } of STAGES) {
     const shop = await createShop(postgres, importer);

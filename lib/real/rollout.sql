@@ -1,0 +1,207 @@
+-- Adds fencing to a running shop, in the four stages of lesson 15. Run one stage at a time, in order:
+--
+--   psql --set stage=1 --file rollout.sql
+--
+-- If a stage fails, it leaves the tables and functions as they were, so you can fix the cause and run
+-- it again. After stage 4, the lock and the catalogue are those of importer.sql, without its history.
+--
+-- The script assumes that the pods log in as `importer`, and that these two tables are in the schema
+-- `public`, with a row for each store. Run it as their owner, which has to be another login.
+--
+--   import_lock (store_id integer PRIMARY KEY, holder text, expires_at timestamptz NOT NULL)
+--   store_catalogue (store_id integer PRIMARY KEY, file text, prices jsonb NOT NULL)
+--
+-- Version 1 (v1) of the importer updates both tables directly. Version 2 (v2) calls the functions below.
+
+-- Without this setting, psql would continue after an error, and could commit the rest of a stage.
+\set ON_ERROR_STOP on
+SELECT :stage = 1 AS stage_1, :stage = 2 AS stage_2, :stage = 3 AS stage_3, :stage = 4 AS stage_4 \gset
+
+-- STAGE 1: SEND TOKENS. Start deploying v2 once this stage has committed.
+\if :stage_1
+
+BEGIN;
+-- ALTER TABLE waits for every transaction that has used the table, including that of a frozen pod.
+-- Customers' reads queue up behind it in the meantime, so it must give up quickly.
+SET LOCAL lock_timeout = '1 s';
+
+ALTER TABLE import_lock
+  ADD token bigint NOT NULL DEFAULT 0,
+  ADD asked_at timestamptz;
+ALTER TABLE store_catalogue
+  ADD fence bigint NOT NULL DEFAULT 0,      -- the highest token that has written here
+  ADD upload integer NOT NULL DEFAULT 0,    -- the number of the file that customers see
+  ADD incoming jsonb NOT NULL DEFAULT '{}'; -- the staging area for a file's batches
+
+-- SECURITY DEFINER makes a function run with its owner's privileges, so that it still works after
+-- stage 3. Such a function needs a fixed search_path, and only the pods may be allowed to execute it.
+CREATE FUNCTION acquire_import(p_store integer, p_holder text, p_ttl interval, p_asked_at timestamptz)
+RETURNS bigint LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
+DECLARE
+  lock import_lock;
+BEGIN
+  -- Lock the row first, because a time or a token that was read before the wait could be out of date.
+  SELECT * INTO lock FROM import_lock WHERE store_id = p_store FOR UPDATE;
+  IF NOT FOUND THEN
+    RAISE 'there is no store %', p_store;
+  END IF;
+  IF lock.expires_at > clock_timestamp() THEN
+    RETURN NULL;
+  END IF;
+
+  UPDATE import_lock
+  SET token = token + 1, holder = p_holder, expires_at = clock_timestamp() + p_ttl, asked_at = p_asked_at
+  WHERE store_id = p_store
+  RETURNING token INTO lock.token;
+  RETURN lock.token;
+END $$;
+
+CREATE FUNCTION release_import(p_store integer, p_token bigint)
+RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
+BEGIN
+  UPDATE import_lock SET expires_at = '-infinity' WHERE store_id = p_store AND token = p_token;
+  RETURN FOUND;
+END $$;
+
+-- Adds a batch of prices to the staging area or, without a batch, publishes the staged prices. It
+-- compares nothing yet, so two v2 pods can clear each other's batches and publish half a file.
+-- Therefore, don't leave a long time between stages 1 and 2.
+CREATE FUNCTION write_prices(
+  p_store integer, p_token bigint, p_upload integer, p_file text, p_prices jsonb DEFAULT NULL
+)
+RETURNS text LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
+BEGIN
+  UPDATE store_catalogue
+  SET fence = p_token,
+    incoming = CASE WHEN fence = p_token THEN incoming ELSE '{}' END || coalesce(p_prices, '{}')
+  WHERE store_id = p_store;
+  IF NOT FOUND THEN
+    RAISE 'store % has no catalogue', p_store;
+  END IF;
+
+  IF p_prices IS NULL THEN
+    UPDATE store_catalogue SET upload = p_upload, file = p_file, prices = incoming, incoming = '{}'
+    WHERE store_id = p_store AND incoming <> '{}';
+    IF NOT FOUND THEN
+      RAISE 'the token % has written no prices to publish', p_token;
+    END IF;
+  END IF;
+  RETURN 'accepted';
+END $$;
+
+REVOKE EXECUTE ON FUNCTION acquire_import, release_import, write_prices FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION acquire_import, release_import, write_prices TO importer;
+COMMIT;
+
+-- STAGE 2: COMPARE TOKENS AND FILE NUMBERS.
+\elif :stage_2
+
+-- This fails if stage 1 hasn't run, in which case any login could execute the function below.
+SELECT 'write_prices'::regproc AS replacing;
+
+CREATE OR REPLACE FUNCTION write_prices(
+  p_store integer, p_token bigint, p_upload integer, p_file text, p_prices jsonb DEFAULT NULL
+)
+RETURNS text LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
+DECLARE
+  store store_catalogue;
+BEGIN
+  SELECT * INTO store FROM store_catalogue WHERE store_id = p_store FOR UPDATE;
+  IF NOT FOUND THEN
+    RAISE 'store % has no catalogue', p_store;
+  END IF;
+
+  -- 1. The lock has granted this token. A made-up 999 would shut out others.
+  IF NOT EXISTS (
+    SELECT FROM import_lock WHERE store_id = p_store AND p_token BETWEEN 1 AND token
+  ) THEN
+    RAISE 'the lock of store % has not granted the token %', p_store, p_token;
+  END IF;
+  -- 2. No newer grant has written. This stops a pod that was frozen too long.
+  IF p_token < store.fence THEN
+    RETURN 'fencedOut';
+  END IF;
+  -- 3. The file is newer than the catalogue's. An old one may have a new token.
+  IF p_upload <= store.upload THEN
+    RETURN 'superseded';
+  END IF;
+
+  -- Remember the grant. Its first batch doesn't mix with what another pod left behind.
+  IF p_token <> store.fence THEN
+    store.incoming := '{}';
+  END IF;
+  store.fence := p_token;
+
+  IF p_prices IS NOT NULL THEN
+    UPDATE store_catalogue SET fence = store.fence, incoming = store.incoming || p_prices
+    WHERE store_id = p_store;
+  ELSIF store.incoming = '{}' THEN
+    RAISE 'the token % has written no prices to publish', p_token;
+  ELSE
+    UPDATE store_catalogue
+    SET fence = store.fence, upload = p_upload, file = p_file, prices = store.incoming, incoming = '{}'
+    WHERE store_id = p_store;
+  END IF;
+  RETURN 'accepted';
+END $$;
+
+-- STAGE 3: REVOKE THE PODS' WRITE PRIVILEGES. Replace all v1 pods first, because their imports fail now.
+\elif :stage_3
+
+BEGIN;
+REVOKE INSERT, UPDATE, DELETE, TRUNCATE ON import_lock, store_catalogue FROM importer;
+
+-- REVOKE reports no error if the login keeps a privilege through a role or through PUBLIC, so we have to
+-- confirm the result. If the login owned the tables and the functions, REVOKE would also stop the v2 pods.
+DO $$
+DECLARE
+  target regclass;
+BEGIN
+  FOREACH target IN ARRAY '{import_lock, store_catalogue}'::regclass[] LOOP
+    IF pg_has_role('importer', (SELECT relowner FROM pg_class WHERE oid = target), 'MEMBER') THEN
+      RAISE 'importer can act as the owner of %', target
+      USING HINT = 'Give the tables and the functions an owner of which importer is not a member.';
+    END IF;
+    IF has_any_column_privilege('importer', target, 'INSERT, UPDATE')
+      OR has_table_privilege('importer', target, 'DELETE, TRUNCATE') THEN
+      RAISE 'importer can still change %', target
+      USING HINT = 'Look for a grant to PUBLIC or to one of its roles, or a grant by another login.';
+    END IF;
+  END LOOP;
+END $$;
+COMMIT;
+
+-- STAGE 4: BRING fence AND upload UP TO DATE. Afterwards, import each store's newest file again.
+--
+-- You have to provide newest_upload (store_id, upload), which lists the highest file number that each
+-- store has uploaded. A view of your own record of uploads is best. If you build a table instead, do so
+-- after stage 3, because until then a v1 pod can import a newer file without recording its number.
+\elif :stage_4
+
+-- A transaction that has been open since stage 1 could still run that stage's write_prices. To end it,
+-- you have to be a superuser, or a member of both pg_read_all_stats and pg_signal_backend.
+--
+-- LOCK TABLE blocks every store's writes until the commit, even while it is waiting for the table.
+-- Without it, a pod could acquire the next token and write a batch just before `incoming` is cleared,
+-- and then publish an incomplete file.
+-- End the pods' open transactions, which may date from an earlier stage.
+SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
+WHERE datname = current_database() AND usename = 'importer'
+  AND (xact_start < now() OR state IS NULL); -- NULL: hidden from this login
+
+BEGIN;
+SET LOCAL lock_timeout = '5 s';
+LOCK TABLE store_catalogue IN EXCLUSIVE MODE;
+
+-- Reject every token issued so far, and discard unpublished batches.
+UPDATE store_catalogue c SET fence = l.token + 1, incoming = '{}'
+FROM import_lock l WHERE l.store_id = c.store_id;
+
+-- Reject every file that is older than the store's newest upload.
+UPDATE store_catalogue c SET upload = greatest(n.upload, c.upload) - 1
+FROM newest_upload n WHERE n.store_id = c.store_id;
+COMMIT;
+
+\else
+DO $$ BEGIN RAISE 'the stage must be 1, 2, 3 or 4'; END $$;
+\endif
