@@ -68,22 +68,22 @@ BEGIN
     RAISE 'store % has no catalogue', p_store;
   END IF;
 
-  -- 1. The lock has granted this token. A made-up 999 would shut out others.
+  -- 1. Reject a token that was never issued, because a very high one would shut out every other pod.
   IF NOT EXISTS (
     SELECT FROM import_lock WHERE store_id = p_store AND p_token BETWEEN 1 AND token
   ) THEN
     RAISE 'the lock of store % has not granted the token %', p_store, p_token;
   END IF;
-  -- 2. No newer grant has written. This stops a pod that was frozen too long.
+  -- 2. Reject the write if a pod with a higher token has already written.
   IF p_token < store.fence THEN
     RETURN 'fencedOut';
   END IF;
-  -- 3. The file is newer than the catalogue's. An old one may have a new token.
+  -- 3. Reject a file that isn't newer than the published one, even if it arrives with a new token.
   IF p_upload <= store.upload THEN
     RETURN 'superseded';
   END IF;
 
-  -- Remember the grant. Its first batch doesn't mix with what another pod left behind.
+  -- On a token's first write, discard any batches that an earlier holder left in the staging area.
   IF p_token <> store.fence THEN
     store.incoming := '{}';
   END IF;

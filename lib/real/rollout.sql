@@ -1,21 +1,35 @@
--- Adds fencing to a running shop, in the four stages of lesson 15. Run one stage at a time, in order:
+-- Adds fencing to a running system, in the four stages of lesson 15. Run one stage at a time, in order:
 --
 --   psql --set stage=1 --file rollout.sql
 --
 -- If a stage fails, it leaves the tables and functions as they were, so you can fix the cause and run
--- it again. After stage 4, the lock and the catalogue are those of importer.sql, without its history.
+-- it again. After stage 4, both tables have the same columns as in importer.sql.
 --
 -- The script assumes that the pods log in as `importer`, and that these two tables are in the schema
--- `public`, with a row for each store. Run it as their owner, which has to be another login.
+-- `public`, with a row for each store:
 --
 --   import_lock (store_id integer PRIMARY KEY, holder text, expires_at timestamptz NOT NULL)
 --   store_catalogue (store_id integer PRIMARY KEY, file text, prices jsonb NOT NULL)
+--
+-- Run the script as the owner of the tables, which must not be `importer`. For stage 4, the owner also
+-- has to be a superuser, or a member of both pg_read_all_stats and pg_signal_backend.
 --
 -- Version 1 (v1) of the importer updates both tables directly. Version 2 (v2) calls the functions below.
 
 -- Without this setting, psql would continue after an error, and could commit the rest of a stage.
 \set ON_ERROR_STOP on
-SELECT :stage = 1 AS stage_1, :stage = 2 AS stage_2, :stage = 3 AS stage_3, :stage = 4 AS stage_4 \gset
+\set AUTOCOMMIT on
+SET search_path = public;
+SELECT :stage = 1 AS stage_1, :stage = 2 AS stage_2, :stage = 3 AS stage_3, :stage = 4 AS stage_4,
+  :stage IN (3, 4) AS needs_stage_2 \gset
+
+\if :needs_stage_2
+DO $$ BEGIN
+  IF pg_get_functiondef('write_prices'::regproc) NOT LIKE '%fencedOut%' THEN
+    RAISE 'write_prices compares no tokens yet, so run stage 2 first';
+  END IF;
+END $$;
+\endif
 
 -- STAGE 1: SEND TOKENS. Start deploying v2 once this stage has committed.
 \if :stage_1
@@ -29,12 +43,12 @@ ALTER TABLE import_lock
   ADD token bigint NOT NULL DEFAULT 0,
   ADD asked_at timestamptz;
 ALTER TABLE store_catalogue
-  ADD fence bigint NOT NULL DEFAULT 0,      -- the highest token that has written here
+  ADD fence bigint NOT NULL DEFAULT 0,      -- the highest token used in a write
   ADD upload integer NOT NULL DEFAULT 0,    -- the number of the file that customers see
   ADD incoming jsonb NOT NULL DEFAULT '{}'; -- the staging area for a file's batches
 
 -- SECURITY DEFINER makes a function run with its owner's privileges, so that it still works after
--- stage 3. Such a function needs a fixed search_path, and only the pods may be allowed to execute it.
+-- stage 3. Such a function needs a fixed search_path, and must be executable only by the pods.
 CREATE FUNCTION acquire_import(p_store integer, p_holder text, p_ttl interval, p_asked_at timestamptz)
 RETURNS bigint LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 DECLARE
@@ -63,9 +77,9 @@ BEGIN
   RETURN FOUND;
 END $$;
 
--- Adds a batch of prices to the staging area or, without a batch, publishes the staged prices. It
--- compares nothing yet, so two v2 pods can clear each other's batches and publish half a file.
--- Therefore, don't leave a long time between stages 1 and 2.
+-- Adds a batch of prices to the staging area. A NULL batch publishes the staged prices instead, so send
+-- '{}' for an empty batch. The function compares nothing yet, so two v2 pods can clear each other's
+-- batches and publish half a file. Therefore, don't leave a long time between stages 1 and 2.
 CREATE FUNCTION write_prices(
   p_store integer, p_token bigint, p_upload integer, p_file text, p_prices jsonb DEFAULT NULL
 )
@@ -89,6 +103,7 @@ BEGIN
   RETURN 'accepted';
 END $$;
 
+-- If you have used ALTER DEFAULT PRIVILEGES to grant EXECUTE to other roles, revoke it from them too.
 REVOKE EXECUTE ON FUNCTION acquire_import, release_import, write_prices FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION acquire_import, release_import, write_prices TO importer;
 COMMIT;
@@ -96,7 +111,7 @@ COMMIT;
 -- STAGE 2: COMPARE TOKENS AND FILE NUMBERS.
 \elif :stage_2
 
--- This fails if stage 1 hasn't run, in which case any login could execute the function below.
+-- Stop if stage 1 hasn't run. Otherwise, we would create a new function, which every login could execute.
 SELECT 'write_prices'::regproc AS replacing;
 
 CREATE OR REPLACE FUNCTION write_prices(
@@ -111,22 +126,22 @@ BEGIN
     RAISE 'store % has no catalogue', p_store;
   END IF;
 
-  -- 1. The lock has granted this token. A made-up 999 would shut out others.
+  -- 1. Reject a token that was never issued, because a very high one would shut out every other pod.
   IF NOT EXISTS (
     SELECT FROM import_lock WHERE store_id = p_store AND p_token BETWEEN 1 AND token
   ) THEN
     RAISE 'the lock of store % has not granted the token %', p_store, p_token;
   END IF;
-  -- 2. No newer grant has written. This stops a pod that was frozen too long.
+  -- 2. Reject the write if a pod with a higher token has already written.
   IF p_token < store.fence THEN
     RETURN 'fencedOut';
   END IF;
-  -- 3. The file is newer than the catalogue's. An old one may have a new token.
+  -- 3. Reject a file that isn't newer than the published one, even if it arrives with a new token.
   IF p_upload <= store.upload THEN
     RETURN 'superseded';
   END IF;
 
-  -- Remember the grant. Its first batch doesn't mix with what another pod left behind.
+  -- On a token's first write, discard any batches that an earlier holder left in the staging area.
   IF p_token <> store.fence THEN
     store.incoming := '{}';
   END IF;
@@ -145,25 +160,37 @@ BEGIN
   RETURN 'accepted';
 END $$;
 
--- STAGE 3: REVOKE THE PODS' WRITE PRIVILEGES. Replace all v1 pods first, because their imports fail now.
+-- STAGE 3: REVOKE THE PODS' WRITE PRIVILEGES. Replace all v1 pods first, because their imports will fail
+-- after this stage. However, a v1 pod whose open transaction has already updated the catalogue can still
+-- commit, until stage 4 ends that transaction.
 \elif :stage_3
 
 BEGIN;
 REVOKE INSERT, UPDATE, DELETE, TRUNCATE ON import_lock, store_catalogue FROM importer;
 
 -- REVOKE reports no error if the login keeps a privilege through a role or through PUBLIC, so we have to
--- confirm the result. If the login owned the tables and the functions, REVOKE would also stop the v2 pods.
+-- confirm the result. This check doesn't cover views or other functions that can change the tables.
 DO $$
 DECLARE
+  tables regclass[] := '{import_lock, store_catalogue}';
   target regclass;
 BEGIN
-  FOREACH target IN ARRAY '{import_lock, store_catalogue}'::regclass[] LOOP
-    IF pg_has_role('importer', (SELECT relowner FROM pg_class WHERE oid = target), 'MEMBER') THEN
-      RAISE 'importer can act as the owner of %', target
-      USING HINT = 'Give the tables and the functions an owner of which importer is not a member.';
-    END IF;
-    IF has_any_column_privilege('importer', target, 'INSERT, UPDATE')
-      OR has_table_privilege('importer', target, 'DELETE, TRUNCATE') THEN
+  -- An owner can undo the REVOKE. Also, a function that importer owned would lose its privileges too.
+  IF EXISTS (
+    SELECT FROM pg_class WHERE oid = ANY (tables) AND pg_has_role('importer', relowner, 'MEMBER')
+    UNION ALL
+    SELECT FROM pg_proc WHERE proname IN ('acquire_import', 'release_import', 'write_prices')
+      AND pg_has_role('importer', proowner, 'MEMBER')
+  ) THEN
+    RAISE 'importer can act as the owner of a table or a function'
+    USING HINT = 'Transfer the tables and functions to a role that importer does not belong to.';
+  END IF;
+  FOREACH target IN ARRAY tables LOOP
+    IF EXISTS (
+      SELECT FROM pg_roles WHERE pg_has_role('importer', oid, 'MEMBER')
+        AND (has_any_column_privilege(oid, target, 'INSERT, UPDATE')
+          OR has_table_privilege(oid, target, 'DELETE, TRUNCATE'))
+    ) THEN
       RAISE 'importer can still change %', target
       USING HINT = 'Look for a grant to PUBLIC or to one of its roles, or a grant by another login.';
     END IF;
@@ -173,21 +200,38 @@ COMMIT;
 
 -- STAGE 4: BRING fence AND upload UP TO DATE. Afterwards, import each store's newest file again.
 --
--- You have to provide newest_upload (store_id, upload), which lists the highest file number that each
--- store has uploaded. A view of your own record of uploads is best. If you build a table instead, do so
--- after stage 3, because until then a v1 pod can import a newer file without recording its number.
+-- You have to provide newest_upload (store_id, upload), with one row for each store. It lists the highest
+-- file number that the store has uploaded, or 0 if there is none. We recommend a view of your own record
+-- of uploads. If you fill a table instead, do so after stage 3, because until then a v1 pod can import a
+-- newer file without recording its number.
+--
+-- This stage ends the pods' open transactions, because one that began in stage 1 could still run that
+-- stage's write_prices.
+--
+-- It also locks the catalogue. Otherwise, a pod could acquire the next token and write a batch just
+-- before `incoming` is cleared, and then publish an incomplete file. Every store's writes are blocked
+-- from the moment that LOCK TABLE starts waiting until the transaction ends.
 \elif :stage_4
 
--- A transaction that has been open since stage 1 could still run that stage's write_prices. To end it,
--- you have to be a superuser, or a member of both pg_read_all_stats and pg_signal_backend.
---
--- LOCK TABLE blocks every store's writes until the commit, even while it is waiting for the table.
--- Without it, a pod could acquire the next token and write a batch just before `incoming` is cleared,
--- and then publish an incomplete file.
+DO $$
+DECLARE
+  store integer;
+BEGIN
+  IF has_any_column_privilege('importer', 'store_catalogue', 'UPDATE') THEN
+    RAISE 'importer can still change store_catalogue, so run stage 3 first';
+  END IF;
+  SELECT store_id INTO store FROM store_catalogue c LEFT JOIN newest_upload n USING (store_id)
+  GROUP BY store_id HAVING count(*) > 1 OR count(n.upload) = 0 OR max(n.upload) < max(c.upload);
+  IF FOUND THEN
+    RAISE 'newest_upload needs exactly one up-to-date row for store %', store;
+  END IF;
+END $$;
+
 -- End the pods' open transactions, which may date from an earlier stage.
+-- If you aren't allowed to inspect a session, its state is NULL.
 SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
 WHERE datname = current_database() AND usename = 'importer'
-  AND (xact_start < now() OR state IS NULL); -- NULL: hidden from this login
+  AND (xact_start < now() OR state IS NULL);
 
 BEGIN;
 SET LOCAL lock_timeout = '5 s';

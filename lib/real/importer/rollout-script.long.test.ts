@@ -48,8 +48,9 @@ async function open(t: TestContext, login = 'migrations'): Promise<OldShop> {
 async function run({ owner }: OldShop, ...stages: number[]): Promise<void> {
   const psql = join(dirname(await requireProgram('postgres')), 'psql');
   for (const stage of stages) {
-    const options = ['--no-psqlrc', '--set', `stage=${stage}`, '--file', SCRIPT];
-    await promisify(execFile)(psql, [...options, owner.url]);
+    const settings = ['--no-psqlrc', '--set', 'AUTOCOMMIT=off']; // Some people's .psqlrc sets this.
+    const options = ['--set', `stage=${stage}`, '--file', SCRIPT];
+    await promisify(execFile)(psql, [...settings, ...options, owner.url]);
   }
 }
 
@@ -174,4 +175,45 @@ test("stage 4 changes nothing if it can't end the pods' transactions", async (t)
   await pod.query('BEGIN');
   await assert.rejects(run(shop, 4), /pg_signal_backend/).finally(pod.close);
   assert.deepEqual(await shop.query('SELECT FROM store_catalogue WHERE fence > 0'), []);
+});
+
+test('a stage is refused if the one before it was skipped', async (t) => {
+  const shop = await open(t);
+  await assert.rejects(run(shop, 3), /"write_prices" does not exist/);
+  await run(shop, 1);
+  for (const stage of [3, 4]) await assert.rejects(run(shop, stage), /run stage 2 first/);
+  await run(shop, 2);
+  await assert.rejects(run(shop, 4), /run stage 3 first/);
+  await importWithV1(shop.pods, 1, monday);
+});
+
+test('stage 4 refuses a list of uploads that would leave a store unprotected', async (t) => {
+  const shop = await open(t);
+  await run(shop, 1, 2, 3);
+  await importWithV2(shop, 4, tuesday);
+  for (const store4 of ['(5, 2)', '(4, 1), (4, 2)', '(4, NULL)', '(4, 1)']) {
+    await shop.owner.query(`CREATE OR REPLACE VIEW newest_upload (store_id, upload) AS
+      VALUES (1, 0), (2, 2), (3, 2), ${store4}`);
+    await assert.rejects(run(shop, 4), /one up-to-date row for store 4/, store4);
+  }
+  assert.equal(await importWithV2(shop, 4, tuesday), 'superseded');
+});
+
+test('stage 3 fails if the pods can switch to a role that writes, or own a function', async (t) => {
+  const shop = await open(t);
+  await run(shop, 1, 2);
+  await shop.query(`CREATE ROLE loaders; CREATE ROLE staff NOINHERIT IN ROLE loaders ROLE importer;
+    GRANT UPDATE ON store_catalogue TO loaders`);
+  await assert.rejects(run(shop, 3), /importer can still change/);
+  await shop.query(`REVOKE UPDATE ON store_catalogue FROM loaders;
+    ALTER FUNCTION write_prices OWNER TO importer`);
+  await assert.rejects(run(shop, 3), /importer can act as the owner/);
+});
+
+test("the operator's own settings don't change what a stage does", async (t) => {
+  const shop = await open(t);
+  await shop.query('CREATE SCHEMA migrations AUTHORIZATION migrations');
+  await run(shop, 1, 2);
+  assert.equal(await importWithV2(shop, 1, tuesday), 'imported');
+  assert.equal(await importWithV2(shop, 1, monday), 'superseded');
 });
