@@ -29,7 +29,7 @@ RETURNS bigint LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_te
 DECLARE
   lock import_lock;
 BEGIN
-  -- Lock the row first, because a time or a token that was read before the wait could be out of date.
+  -- Lock the row before reading the clock or the token, because both can change while we wait for it.
   SELECT * INTO lock FROM import_lock WHERE store_id = p_store FOR UPDATE;
   IF NOT FOUND THEN
     RAISE 'there is no store %', p_store;

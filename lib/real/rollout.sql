@@ -3,7 +3,7 @@
 --   psql --set stage=1 --file rollout.sql
 --
 -- If a stage fails, it leaves the tables and functions as they were, so you can fix the cause and run
--- it again. After stage 4, both tables have the same columns as in importer.sql.
+-- it again. After stage 4, the tables have the same columns as in importer.sql.
 --
 -- The script assumes that the pods log in as `importer`, and that these two tables are in the schema
 -- `public`, with a row for each store:
@@ -26,7 +26,7 @@ SELECT :stage = 1 AS stage_1, :stage = 2 AS stage_2, :stage = 3 AS stage_3, :sta
 \if :needs_stage_2
 DO $$ BEGIN
   IF pg_get_functiondef('write_prices'::regproc) NOT LIKE '%fencedOut%' THEN
-    RAISE 'write_prices compares no tokens yet, so run stage 2 first';
+    RAISE 'write_prices does not compare tokens yet, so run stage 2 first';
   END IF;
 END $$;
 \endif
@@ -36,12 +36,12 @@ END $$;
 
 BEGIN;
 -- ALTER TABLE waits for every transaction that has used the table, including that of a frozen pod.
--- Customers' reads queue up behind it in the meantime, so it must give up quickly.
+-- Customers' reads are blocked while ALTER TABLE waits, so we set a short timeout.
 SET LOCAL lock_timeout = '1 s';
 
 ALTER TABLE import_lock
   ADD token bigint NOT NULL DEFAULT 0,
-  ADD asked_at timestamptz;
+  ADD asked_at timestamptz; -- This comes from the holder's clock, so no decision may depend on it.
 ALTER TABLE store_catalogue
   ADD fence bigint NOT NULL DEFAULT 0,      -- the highest token used in a write
   ADD upload integer NOT NULL DEFAULT 0,    -- the number of the file that customers see
@@ -54,7 +54,7 @@ RETURNS bigint LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_te
 DECLARE
   lock import_lock;
 BEGIN
-  -- Lock the row first, because a time or a token that was read before the wait could be out of date.
+  -- Lock the row before reading the clock or the token, because both can change while we wait for it.
   SELECT * INTO lock FROM import_lock WHERE store_id = p_store FOR UPDATE;
   IF NOT FOUND THEN
     RAISE 'there is no store %', p_store;
@@ -77,9 +77,9 @@ BEGIN
   RETURN FOUND;
 END $$;
 
--- Adds a batch of prices to the staging area. A NULL batch publishes the staged prices instead, so send
--- '{}' for an empty batch. The function compares nothing yet, so two v2 pods can clear each other's
--- batches and publish half a file. Therefore, don't leave a long time between stages 1 and 2.
+-- Adds a batch of prices to the staging area. If p_prices is NULL, the function publishes the staged
+-- prices instead, so pass '{}' for an empty batch. This version doesn't reject stale tokens, so two v2
+-- pods can erase each other's batches and publish an incomplete file. Run stage 2 soon after stage 1.
 CREATE FUNCTION write_prices(
   p_store integer, p_token bigint, p_upload integer, p_file text, p_prices jsonb DEFAULT NULL
 )
@@ -111,7 +111,8 @@ COMMIT;
 -- STAGE 2: COMPARE TOKENS AND FILE NUMBERS.
 \elif :stage_2
 
--- Stop if stage 1 hasn't run. Otherwise, we would create a new function, which every login could execute.
+-- This cast fails if stage 1 hasn't created write_prices. Without this check, CREATE OR REPLACE would
+-- create a new function, which every login could execute by default.
 SELECT 'write_prices'::regproc AS replacing;
 
 CREATE OR REPLACE FUNCTION write_prices(
@@ -175,7 +176,8 @@ DECLARE
   tables regclass[] := '{import_lock, store_catalogue}';
   target regclass;
 BEGIN
-  -- An owner can undo the REVOKE. Also, a function that importer owned would lose its privileges too.
+  -- Stop if `importer` can act as an owner. A table's owner could grant itself the privileges again. A
+  -- function runs with its owner's privileges, so if `importer` owned it, the function couldn't write.
   IF EXISTS (
     SELECT FROM pg_class WHERE oid = ANY (tables) AND pg_has_role('importer', relowner, 'MEMBER')
     UNION ALL
@@ -192,7 +194,7 @@ BEGIN
           OR has_table_privilege(oid, target, 'DELETE, TRUNCATE'))
     ) THEN
       RAISE 'importer can still change %', target
-      USING HINT = 'Look for a grant to PUBLIC or to one of its roles, or a grant by another login.';
+      USING HINT = 'Look for a grant to PUBLIC, to a role that importer belongs to, or by another login.';
     END IF;
   END LOOP;
 END $$;
@@ -201,16 +203,19 @@ COMMIT;
 -- STAGE 4: BRING fence AND upload UP TO DATE. Afterwards, import each store's newest file again.
 --
 -- You have to provide newest_upload (store_id, upload), with one row for each store. It lists the highest
--- file number that the store has uploaded, or 0 if there is none. We recommend a view of your own record
--- of uploads. If you fill a table instead, do so after stage 3, because until then a v1 pod can import a
--- newer file without recording its number.
+-- file number that the store has uploaded, or 0 if there is none. We recommend defining it as a view over
+-- the table in which you record uploads. If you fill a table instead, do so after stage 3, because until
+-- then a v1 pod can import a newer file without recording its number.
 --
--- This stage ends the pods' open transactions, because one that began in stage 1 could still run that
--- stage's write_prices.
+-- This stage ends the pods' open transactions, because a transaction that began during stage 1 could still
+-- run the old write_prices, which doesn't reject stale tokens.
 --
 -- It also locks the catalogue. Otherwise, a pod could acquire the next token and write a batch just
 -- before `incoming` is cleared, and then publish an incomplete file. Every store's writes are blocked
 -- from the moment that LOCK TABLE starts waiting until the transaction ends.
+--
+-- The last UPDATE subtracts 1 so that the newest file can be imported again. It uses greatest in case a
+-- pod has just published a file that newest_upload doesn't list.
 \elif :stage_4
 
 DO $$
@@ -228,7 +233,7 @@ BEGIN
 END $$;
 
 -- End the pods' open transactions, which may date from an earlier stage.
--- If you aren't allowed to inspect a session, its state is NULL.
+-- Include the sessions that we aren't allowed to inspect, whose state is NULL.
 SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
 WHERE datname = current_database() AND usename = 'importer'
   AND (xact_start < now() OR state IS NULL);

@@ -14,7 +14,7 @@ import { createShop, replaceWritePrices, type Shop } from './shop';
  */
 export const STAGE_4 = `
   -- End the pods' open transactions, which may date from an earlier stage.
-  -- If you aren't allowed to inspect a session, its state is NULL.
+  -- Include the sessions that we aren't allowed to inspect, whose state is NULL.
   SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
   WHERE datname = current_database() AND usename = 'importer'
     AND (xact_start < now() OR state IS NULL);
