@@ -1,5 +1,6 @@
 // `npm start` opens the course in JupyterLab.
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { command, fromCaller, handOver } from './command.mjs';
@@ -43,5 +44,8 @@ function optionsForFolder(name) {
       `Notebooks directly in ${folder} can't import '../lib'. To run them, copy that directory into ${resolve('.')}.`,
     );
   }
-  return [`--ServerApp.root_dir=${folder}`];
+  // The course's layout would hide the file browser behind a Course panel that this folder may lack.
+  const layout = createHash('sha256').update(folder).digest('hex').slice(0, 16);
+  const layouts = join(process.env.JUPYTER_CONFIG_DIR ?? '', 'lab/folders', layout);
+  return [`--ServerApp.root_dir=${folder}`, `--LabApp.workspaces_dir=${layouts}`];
 }

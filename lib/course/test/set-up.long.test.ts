@@ -178,19 +178,22 @@ test("the tests' git trusts the repositories that the user trusts, and has no ot
   assert.match(inTest('git -C mine mine'), /'mine' is not a git command/);
 });
 
-test("start --folder says so if its notebooks won't find the library", (t) => {
+test('start --folder gives each folder its own layout, and warns if it lacks the library', (t) => {
   const scratch = Directory.scratch(t).write({
-    'bin/python': '#!/bin/sh',
+    'bin/python': '#!/bin/sh\necho "$@"',
     'course/lib/index.ts': '',
     'course/mine/a.ipynb': '',
     'outside/a.ipynb': '',
   });
   scratch.sh('chmod +x bin/python');
   scratch.env.PATH = `${scratch.path}/bin:${scratch.env.PATH}`;
-  const said = (folder: string) =>
-    scratch.attempt('node', script('start'), '--folder', folder, '--version').stderr;
-  assert.deepEqual([said('course'), said('course/mine')], ['', '']);
-  assert.match(said('outside'), /can't import '..\/lib'/);
+  const [course, mine, outside] = ['course', 'course/mine', 'outside'].map((folder) =>
+    scratch.attempt('node', script('start'), '--folder', folder, '--version'),
+  );
+  assert.deepEqual([course.stderr, mine.stderr], ['', '']);
+  assert.match(outside.stderr, /can't import '..\/lib'/);
+  const layouts = [course, mine].map(({ stdout }) => /workspaces_dir=\S+/.exec(stdout)?.[0]);
+  assert.notEqual(layouts[0], layouts[1]);
 });
 
 test("bench doesn't take an option's value for the name of a benchmark", () => {
