@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -116,11 +117,15 @@ function code(id: string, isFolded: boolean) {
   return { id, cell_type: 'code', source: '6 * 7', outputs, metadata, execution_count: null };
 }
 
-/** Opens a new notebook with two predictions and an ordinary cell, followed by a long text. */
+/**
+ * Opens a new notebook with two predictions and an ordinary cell, followed by a long text. The learner
+ * has added a cell below each of them.
+ */
 async function openPredictions(name: string): Promise<void> {
   const cells = [
     ...['first', 'second', 'ordinary'].flatMap((id) => [
       code(id, id !== 'ordinary'),
+      id === 'first' ? markdown(randomUUID(), 'My note.') : code(randomUUID(), false),
       markdown(`after-${id}`, `The ${id} explanation.\n\n${`More about ${id}.\n\n`.repeat(30)}`),
     ]),
     ...Array.from({ length: 10 }, (_, i) => markdown(`filler-${i}`, 'Filler.\n\n'.repeat(30))),

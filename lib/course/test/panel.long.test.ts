@@ -130,13 +130,16 @@ describe('progress in JupyterLab', needsBrowser, () => {
       await lab.page.keyboard.press('ControlOrMeta+F');
       await lab.page.getByPlaceholder('Find').fill(WATCHDOG);
       await current().locator('mark, .cm-searching', { hasText: WATCHDOG }).first().waitFor();
+      await lab.select('ts-task-import-rows');
+      await lab.command('notebook:insert-cell-below');
       await lab.command('docmanager:save');
       await lab.close();
     });
 
-    test('appears when the reader asks', async () => {
+    test('stays covered below a cell that was added, and appears when the reader asks', async () => {
       await lab.open(fileOf('03'));
-      await lab.scrollTo('ts-task-import-rows');
+      await lab.scrollTo('md-then-what-can-stop-a-late-write');
+      assert.equal(await isShown(WATCHDOG), false);
       await button().press('Enter');
       assert.deepEqual([await isShown(WATCHDOG), await button().count()], [true, 0]);
       await lab.close();

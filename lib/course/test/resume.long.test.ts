@@ -146,14 +146,25 @@ while (!existsSync('go')) await new Promise((next) => setTimeout(next, 20));
 
     await second.page.bringToFront();
     const noted = second.page.waitForResponse(/lease-lab-place/);
-    await Promise.all([noted, second.open(lesson('08'))]);
+    await Promise.all([noted, second.open(lesson('99'))]);
     await second.page.close();
   });
 
   test('the next start resumes at the last notebook of any window', async () => {
+    await lab.page.setViewportSize({ width: 1280, height: 600 });
+    const saved = lab.page.waitForResponse(/workspaces\/default/);
+    await Promise.all([saved, lab.command('application:toggle-left-area')]);
     await lab.restart();
-    await lab.untilAt(lesson('08'));
-    await lab.page.getByRole('navigation', { name: 'Course' }).waitFor();
+    await lab.untilAt(lesson('99'));
+    const panel = lab.page.getByRole('navigation', { name: 'Course' });
+    await panel.getByText('Summary and glossary').waitFor();
+    await lab.page.waitForFunction(
+      () =>
+        window.document.querySelector('#lease-lab-course [aria-current]').getBoundingClientRect()
+          .bottom < window.innerHeight,
+      undefined,
+      { timeout: 30_000 },
+    );
     await lab.page.waitForFunction(
       () => [...window.jupyterapp.shell.widgets('main')].filter((tab) => tab.context).length <= 3,
     );

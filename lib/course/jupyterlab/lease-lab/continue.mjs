@@ -1,5 +1,5 @@
 // Covers a task's explanation until the task passes or the reader asks for it.
-import { forEachLoad } from './notebooks.mjs';
+import { forEachLoad, withoutAddedCells } from './notebooks.mjs';
 import { isTask, verdictOf } from './progress.mjs';
 /** @import { App, Packages, Panel } from './api.js' */
 
@@ -20,7 +20,7 @@ export function coverExplanations({ docRegistry }, { NotebookActions }) {
   };
   forEachLoad(docRegistry, (panel, { model }) => {
     covers.get(panel)?.forEach((uncover) => uncover());
-    const { cells } = model.toJSON();
+    const cells = withoutAddedCells(model.toJSON().cells);
     const tasks = cells.flatMap((cell, index) =>
       isTask(cell) ? [/** @type {const} */ ([cell.id, cover(panel, cells[index + 1]?.id)])] : [],
     );

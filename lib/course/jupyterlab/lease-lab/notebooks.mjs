@@ -76,3 +76,13 @@ export function panelsIn(shell) {
 export function openNotebook({ commands }, path) {
   return commands.execute('docmanager:open', { path });
 }
+
+/**
+ * Returns the cells that the learner hasn't added, so that a note or an experiment doesn't separate a
+ * cell from its explanation. JupyterLab gives a new cell a UUID, and none of our cells has one.
+ *
+ * @template {{ id?: string }} Cell @param {Iterable<Cell>} cells
+ */
+export function withoutAddedCells(cells) {
+  return [...cells].filter(({ id = '' }) => !/^[\da-f]{8}-[\da-f-]{27}$/.test(id));
+}

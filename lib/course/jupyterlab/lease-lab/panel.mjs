@@ -32,11 +32,14 @@ export function addCoursePanel(app, { Widget }, course) {
   serviceManager.contents.fileChanged.connect(refresh);
   // The learner may be returning from another window, or from `npm run reset` or `npm run update`.
   window.addEventListener('focus', refresh);
+  const mark = () => markCurrent(rows, shell.currentWidget?.context?.path);
   shell.currentChanged.connect(() => {
-    markCurrent(rows, shell.currentWidget?.context?.path);
+    mark();
     refresh();
   });
-  refresh();
+  // The current row can be scrolled into view only once the panel is visible and has its titles.
+  new ResizeObserver(mark).observe(panel.node);
+  void saved.refresh().then(draw).then(mark);
   return panel;
 }
 

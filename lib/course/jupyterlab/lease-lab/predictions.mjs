@@ -1,5 +1,5 @@
 // Keeps a prediction's explanation hidden for as long as its result is.
-import { forEachLoad } from './notebooks.mjs';
+import { forEachLoad, withoutAddedCells } from './notebooks.mjs';
 /** @import { App } from './api.js' */
 
 /**
@@ -13,9 +13,10 @@ import { forEachLoad } from './notebooks.mjs';
 export function hideExplanations({ docRegistry }) {
   forEachLoad(docRegistry, ({ content }, { model }) => {
     // JupyterLab replaces a cell that is moved, so we remember the ids.
-    const pairs = content.widgets.flatMap((cell, index, cells) => {
-      const next = cells[index + 1]?.model;
-      return cell.outputHidden && next?.type === 'markdown' ? [[cell.model.id, next.id]] : [];
+    const folded = content.widgets.flatMap((cell) => (cell.outputHidden ? cell.model.id : []));
+    const pairs = withoutAddedCells(model.cells).flatMap(({ id }, index, cells) => {
+      const next = cells[index + 1];
+      return folded.includes(id) && next?.type === 'markdown' ? [[id, next.id]] : [];
     });
     const update = () => {
       for (const ids of pairs) {
