@@ -1,6 +1,4 @@
 // The lock service, the database and the API on which the pull requests of lesson 22 run.
-import type { RaceResource, Remote } from '../../../race/browser';
-import { direct } from '../direct';
 
 /** A user's tokens for another company's API. */
 export interface Login {
@@ -11,17 +9,25 @@ export interface Login {
 
 export type Rows = Record<string, unknown>;
 
-/** Makes one request to a server fail. Requests are numbered from 1. */
-export interface Outage {
-  server: 'db' | 'api';
-  request: number;
+export type ServerName = 'lock' | 'db' | 'api';
+
+/** A client's request to one of the servers. */
+export interface Request {
+  client: string;
+  server: ServerName;
+  method: string;
+  args: unknown[];
+  /** The request meets an outage, so it has no effect and the client gets an error. */
+  fails: boolean;
 }
 
-/**
- * The reply to the request of an `Outage`. The client turns it into an error, because `race`
- * rejects a search in which every request has thrown.
- */
-export const UNAVAILABLE = 'unavailable';
+/** A request that has reached its server. */
+export interface PastRequest extends Request {
+  /** The simulated time since the start of the run. */
+  atMs: number;
+  /** The locks that the client held before the request. */
+  locks: string[];
+}
 
 /** Logins are numbered, and all that come before this one have expired. */
 const FIRST_VALID_LOGIN = 2;
@@ -67,99 +73,84 @@ class LockService {
   }
 }
 
-class UnreliableServer {
-  #requests = 0;
-  readonly #failingRequest?: number;
-  hasFailed = false;
-
-  constructor(failingRequest?: number) {
-    this.#failingRequest = failingRequest;
-  }
-
-  protected serve(perform: () => unknown): unknown {
-    this.#requests += 1;
-    if (this.#requests !== this.#failingRequest) return perform();
-    this.hasFailed = true;
-    return UNAVAILABLE;
-  }
-}
-
-class Database extends UnreliableServer {
+class Database {
   readonly rows: Rows;
-  hasRejectedWrite = false;
-  /** Every committed write, oldest first. */
-  readonly writes: [key: string, value: unknown][] = [];
+  /** The rows that each commit wrote, oldest first. A `set` outside a transaction is a commit. */
+  readonly commits: Rows[] = [];
 
-  constructor(
-    readonly initial: Rows,
-    failingRequest?: number,
-  ) {
-    super(failingRequest);
+  constructor(readonly initial: Rows) {
     this.rows = { ...initial };
   }
 
   get(key: string): unknown {
-    return this.serve(() => this.rows[key]);
+    return this.rows[key];
   }
 
-  set(key: string, value: unknown): unknown {
-    return this.commit({ [key]: value });
+  set(key: string, value: unknown): void {
+    this.commit({ [key]: value });
   }
 
   /** The client keeps a write until it commits. This request only gives the write a step. */
-  'tx.set'(_key: string, _value: unknown): unknown {
-    return this.commit({});
-  }
+  'tx.set'(): void {}
 
-  commit(rows: Rows): unknown {
-    const reply = this.serve(() => {
-      Object.assign(this.rows, rows);
-      this.writes.push(...Object.entries(rows));
-    });
-    this.hasRejectedWrite ||= reply === UNAVAILABLE;
-    return reply;
+  commit(rows: Rows): void {
+    Object.assign(this.rows, rows);
+    this.commits.push(rows);
   }
 }
 
-class Api extends UnreliableServer {
+class Api {
   /** The refresh tokens that were sent, including any that were rejected. */
   readonly redeemed: string[] = [];
   readonly index: Record<string, number> = {};
-  readonly rendered: number[] = [];
 
   /** A reused token isn't an error, because that would replace the message of the check's rule. */
-  refreshLogin(token: string): unknown {
-    return this.serve(() => {
-      if (!/^r\d+$/.test(token)) throw new Error(`${token} is not a refresh token.`);
-      const isReused = this.redeemed.includes(token);
-      this.redeemed.push(token);
-      return isReused ? 'already used' : loginAfter(token);
-    });
+  refreshLogin(token: string): Login | string {
+    if (!/^r\d+$/.test(token)) throw new Error(`${token} is not a refresh token.`);
+    const isReused = this.redeemed.includes(token);
+    this.redeemed.push(token);
+    return isReused ? 'already used' : loginAfter(token);
   }
 
-  indexPrice(product: string, price: number): unknown {
-    return this.serve(() => void (this.index[product] = price));
+  indexPrice(product: string, price: number): void {
+    this.index[product] = price;
   }
 
-  renderReport(sales: number): unknown {
-    return this.serve(() => {
-      this.rendered.push(sales);
-      return reportOf(sales);
-    });
+  renderReport(sales: number): string {
+    return reportOf(sales);
   }
 }
 
-type Server<Target> = RaceResource<Remote<Target>, Target>;
+type Methods = Record<string, (...args: unknown[]) => unknown>;
 
-export type Servers = { lock: Server<LockService>; db: Server<Database>; api: Server<Api> };
+/** The application's servers during one run. */
+export class Servers {
+  readonly lock = new LockService();
+  readonly db: Database;
+  readonly api = new Api();
+  /** The requests of all clients, oldest first. */
+  readonly history: PastRequest[] = [];
 
-/** Returns the application's servers, with a database that starts with these rows. */
-export function serversWith(rows: Rows, outage?: Outage): Servers {
-  const failingAt = (server: Outage['server']): number | undefined =>
-    outage?.server === server ? outage.request : undefined;
-  return {
-    lock: direct(() => new LockService()),
-    db: direct(() => new Database(rows, failingAt('db'))),
-    api: direct(() => new Api(failingAt('api'))),
-  };
+  constructor(rows: Rows) {
+    this.db = new Database(rows);
+  }
+
+  /** Records a request, and performs it unless it fails. It returns a promise if it has to wait. */
+  serve(request: Request, atMs: number): unknown {
+    const { client, server, method, args, fails } = request;
+    const locks: string[] = [];
+    for (const [key, holder] of this.lock.holders) if (holder === client) locks.push(key);
+    this.history.push({ client, server, method, args, fails, atMs, locks });
+    if (fails) return undefined;
+    return (this[server] as unknown as Methods)[method](...args, client);
+  }
+}
+
+/** Whether a request asks for a lock. */
+export const asksForLock = ({ server, method }: Omit<Request, 'fails'>): boolean =>
+  server === 'lock' && method !== 'release';
+
+/** Returns a name that a request shares with its retries, which may use a new number. */
+export function nameOf({ method, args: [key] }: Omit<Request, 'fails'>): string {
+  return typeof key === 'string' ? `${method} ${key.replace(/\d+/g, '')}` : method;
 }

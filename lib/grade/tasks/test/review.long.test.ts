@@ -5,7 +5,7 @@ import { notAttempted } from '../../checks/question';
 import type { App, AppStore } from '../review/app';
 import * as checks from '../review/pull-requests';
 import type { Review } from '../review/review';
-import type { Code } from '../review/scenarios';
+import type { Code } from '../review/requirement';
 import type { Login } from '../review/servers';
 import type { TaskCheck } from '../task';
 import { testAnswers } from './race-answers';
