@@ -1,11 +1,25 @@
 // The situations in which a function of lesson 22 meets an outage. Each outage is first tried in a
 // single ordering, and gets the costlier searches only if the function does something new in it.
 import { fingerprint } from '../../../race/core/fingerprint';
-import type { Conditions } from './app';
-import { HOUR_MS, type LongWaits, MAX_STEPS_IN_AN_HOUR, patientPolling } from './long-waits';
-import { describeOutages, during, LONG, type Outage, tryOutages } from './outages';
+import {
+  type Delay,
+  HOUR_MS,
+  type LongWaits,
+  MAX_STEPS_IN_AN_HOUR,
+  MINUTE_MS,
+  once,
+  patientPolling,
+  sumOf,
+} from './delays';
+import {
+  describeOutages,
+  during,
+  failuresIn,
+  findRevealingOutages,
+  type Outage,
+  type Trial,
+} from './outages';
 import type { Case, Requirement } from './requirement';
-import type { Endings } from './rules';
 import {
   CLIENTS,
   MAX_STEPS,
@@ -13,119 +27,101 @@ import {
   type ScenarioMaker,
   type Variation,
 } from './scenario';
-import { asksForLock, nameOf, type PastRequest, type Servers } from './servers';
+import { asksForLock, type Servers } from './servers';
 
 type Scenarios<Result = void> = Generator<ReviewScenario, Result>;
-type Delay = Conditions['delayMs'];
 
-const MINUTE_MS = 60_000;
 const STEPS_PER_FAILURE = 40;
-const PREEMPTIONS = 2;
+/** Cases that take the same path differ only in their data, so the first gets the deepest search. */
+const PREEMPTIONS = { firstCase: 2, otherCases: 1 };
+/** An outage with more failures than this has too many orderings, so it is tried in only one. */
+const MAX_SEARCHED_FAILURES = 16;
 
-/** Yields the scenarios with outages, first for a call that is alone and then for one that waits. */
-export function* outageScenarios<Args>(
-  requirement: Requirement<Args>,
-  scenario: ScenarioMaker<Args>,
-  pairs: Case<Args>[],
-  waits: LongWaits,
-): Scenarios {
-  for (const pair of pairs) {
-    const trials = new OutageTrials(requirement, scenario, pair, waits);
-    yield* trials.forVictim('A');
-    yield* trials.forVictim('B');
-  }
-}
-
-/** The outages of one case with two calls. The victim is the client whose requests fail. */
-class OutageTrials<Args> {
-  /** What the victim has done so far, as pairs of consecutive requests. */
-  readonly #transitions = new Set<string>();
-  /** The end states that a later call has been tried on. */
+/** The outages of one function. The victim is the client whose requests fail. */
+export class OutageScenarios<Args> {
+  /** The revealing outages of each path that the function takes while no request fails. */
+  readonly #trialsByPath = new Map<string, Trial[]>();
+  /** The states that a later call has been tried on. */
   readonly #endStates = new Set<string | undefined>();
+  /** The outages after which the function can't be expected to work. */
+  readonly #beyondRepair = new Set<Outage[]>();
 
   constructor(
     private readonly requirement: Requirement<Args>,
     private readonly scenario: ScenarioMaker<Args>,
-    private readonly pair: Case<Args>,
     private readonly waits: LongWaits,
   ) {}
 
-  *forVictim(victim: string): Scenarios {
-    this.#transitions.clear();
-    const trial = (outages: Outage[]): Scenarios<PastRequest[]> => this.#try(victim, outages);
-    yield* tryOutages(trial, yield* trial([]));
+  /** Yields the scenarios of a case with two calls. */
+  *of(pair: Case<Args>): Scenarios {
+    const paths = new Set<string>();
+    for (const victim of ['A', 'B']) {
+      const run = (outages: Outage[]): Scenarios<Trial> => this.#inOneOrdering(pair, victim, outages);
+      const healthy = yield* run([]);
+      const path = healthy.requests.map(({ method }) => method).join();
+      if (paths.has(path)) continue;
+      paths.add(path);
+      const known = this.#trialsByPath.get(path);
+      const trials = known ?? (yield* findRevealingOutages(run, healthy));
+      this.#trialsByPath.set(path, trials);
+      const upTo = known ? PREEMPTIONS.otherCases : PREEMPTIONS.firstCase;
+      for (const trial of trials) yield* this.#besideOtherCalls(pair, victim, trial, upTo);
+    }
   }
 
-  *#try(victim: string, outages: Outage[]): Scenarios<PastRequest[]> {
-    const { pair, requirement } = this;
-    // A is alone, whereas B finds the lock busy, which may lead to other requests.
+  /** A calls the function alone, whereas B finds the lock busy, which may lead to other requests. */
+  *#inOneOrdering(pair: Case<Args>, victim: string, outages: Outage[]): Scenarios<Trial> {
     const isAlone = victim === 'A';
-    const isShort = outages.every(({ length }) => length === 1);
-    const { servers, endings } = yield* this.#withLaterCall(
-      isAlone ? { ...pair, calls: pair.calls.slice(0, 1) } : pair,
-      // Unlike a replay, a search repeats its run, which exposes a variable that outlives a call.
-      variationOf(outages, [victim], isAlone && isShort ? { upTo: 1 } : { replay: '' }, (client) =>
-        client === victim ? undefined : slowAfterLocking(),
-      ),
-    );
-    const own = servers.history.filter(({ client }) => client === victim);
-    const isNew = this.#addTransitions(own, Boolean(endings[victim].thrown));
-    const failures = own.filter(({ fails }) => fails);
-
-    if (isNew && failures.length > 0) {
-      const last = failures.at(-1)!;
-      if (isAlone && own.slice(own.indexOf(last)).some(asksForLock)) {
-        yield this.scenario(requirement.unrelated, {
-          ...variationOf(outages, ['A', 'B'], { replay: '' }),
-          isUnrelated: true,
-        });
-      }
-      if (failures.length <= LONG && !requirement.isBeyondRepair?.(servers)) {
-        const search = { upTo: PREEMPTIONS };
-        yield* this.#withLaterCall(pair, variationOf(outages, [victim], search));
-        if (isAlone && own.slice(own.indexOf(last)).some(asksForLock))
-          yield this.#withBusyLock(outages, failures);
-      }
-    }
-    return own.filter(({ server }) => server !== 'lock');
+    // Unlike a replay, a search repeats its run, which exposes a variable that outlives a call.
+    const isRepeated = isAlone && outages.every(({ length }) => length <= MAX_SEARCHED_FAILURES);
+    const variation = variationOf(outages, [victim], isRepeated ? { upTo: 0 } : { replay: '' });
+    let trial: Trial | undefined;
+    yield* this.#withLaterCall(isAlone ? { ...pair, calls: pair.calls.slice(0, 1) } : pair, {
+      ...variation,
+      conditionsOf: (client) =>
+        client === victim ? variation.conditionsOf!(client) : { delayMs: slowUnderLock() },
+      onEnd: (servers, endings) => {
+        const requests = servers.history.filter(({ client }) => client === victim);
+        trial ??= { outages, requests, hasThrown: Boolean(endings[victim].thrown) };
+        if (this.requirement.isBeyondRepair?.(servers)) this.#beyondRepair.add(outages);
+      },
+    });
+    return trial!;
   }
 
-  /** Returns whether the requests include a transition that no earlier outage has caused. */
-  #addTransitions(requests: PastRequest[], hasThrown: boolean): boolean {
-    const known = this.#transitions.size;
-    let previous = 'start';
-    for (const request of requests) {
-      const name = `${nameOf(request)} holding ${request.locks.join()}`;
-      this.#transitions.add(`${previous}, then ${name}`);
-      previous = request.fails ? `failed ${name}` : name;
+  *#besideOtherCalls(pair: Case<Args>, victim: string, trial: Trial, upTo: number): Scenarios {
+    const { outages, requests } = trial;
+    const failures = failuresIn(trial);
+    const locksAgain = requests.slice(requests.indexOf(failures[0])).some(asksForLock);
+    if (locksAgain) {
+      const variation = variationOf(outages, ['A', 'B'], { replay: '' });
+      yield this.scenario(this.requirement.unrelated, { ...variation, isUnrelated: true });
     }
-    this.#transitions.add(`${previous}, then ${hasThrown ? 'throw' : 'return'}`);
-    return this.#transitions.size > known;
+    if (this.#beyondRepair.has(outages)) return;
+    if (failures.length <= MAX_SEARCHED_FAILURES)
+      yield* this.#withLaterCall(pair, variationOf(outages, [victim], { upTo }));
+    if (victim === 'A' && requests.slice(requests.indexOf(failures.at(-1)!)).some(asksForLock))
+      yield this.#withBusyLock(pair, trial);
   }
 
   /**
    * Judges the calls by themselves, because a later call might repair their damage. If they leave
-   * a new state behind, it then repeats them with a later call. It returns the first run's end.
+   * a new state behind, it then repeats them with a later call.
    */
-  *#withLaterCall(
-    tried: Case<Args>,
-    variation: Variation,
-  ): Scenarios<{ servers: Servers; endings: Endings }> {
+  *#withLaterCall(tried: Case<Args>, variation: Variation): Scenarios {
     const { requirement } = this;
     const known = this.#endStates.size;
-    let first: { servers: Servers; endings: Endings } | undefined;
     let endMs = 0;
     yield this.scenario(tried, {
       ...variation,
       onEnd: (servers, endings) => {
-        first ??= { servers, endings };
-        const { history, db, api } = servers;
-        endMs = Math.max(endMs, history.at(-1)?.atMs ?? 0);
-        if (history.some(({ fails }) => fails) && !requirement.isBeyondRepair?.(servers))
-          this.#endStates.add(fingerprint([db.rows, api.index, api.redeemed]));
+        variation.onEnd?.(servers, endings);
+        endMs = Math.max(endMs, servers.history.at(-1)?.atMs ?? 0);
+        if (servers.history.some(({ fails }) => fails) && !requirement.isBeyondRepair?.(servers))
+          this.#endStates.add(stateOf(servers));
       },
     });
-    if (this.#endStates.size === known) return first!;
+    if (this.#endStates.size === known) return;
 
     const later = CLIENTS[tried.calls.length];
     const others = tried.calls.length > 1 ? 'A and B have' : 'A has';
@@ -135,79 +131,55 @@ class OutageTrials<Args> {
         story: `${variation.story} ${later} starts after ${others} finished.`,
         hasLaterCall: true,
         conditionsOf: (client) =>
-          client === later
-            ? { delayMs: once(endMs + HOUR_MS) }
-            : variation.conditionsOf!(client),
+          client === later ? { delayMs: once(endMs + HOUR_MS) } : variation.conditionsOf!(client),
         search: { ...variation.search, faults: { slow: 0 } },
       },
     );
-    return first!;
   }
 
   /** Lets B hold the lock for an hour, just when A asks for it again after its last failure. */
-  #withBusyLock(outages: Outage[], failures: PastRequest[]): ReviewScenario {
+  #withBusyLock(pair: Case<Args>, trial: Trial): ReviewScenario {
+    const failures = failuresIn(trial);
     const waiter = this.waits.nextWaiter();
-    const delaysOfA = (): Delay => {
-      let failuresLeft = failures.length;
-      const relocking = once(MINUTE_MS, (request) => failuresLeft === 0 && asksForLock(request));
-      const polling = waiter();
-      return (request, isPolling) => {
-        if (request.fails) failuresLeft -= 1;
-        return relocking(request, isPolling) + polling(request, isPolling);
-      };
-    };
-    const delaysOfB = (): Delay =>
-      sumOf(
-        once(failures.at(-1)!.atMs + 1),
-        once(HOUR_MS + MINUTE_MS, ({ method }) => method === 'release'),
-        patientPolling(),
-      );
-    return this.scenario(this.pair, {
-      story: `${describeOutages(outages, ['A'])} B then holds the lock for an hour.`,
+    return this.scenario(pair, {
+      story: `${describeOutages(trial.outages, ['A'])} B then holds the lock for an hour.`,
       conditionsOf(client) {
-        if (client === 'B') return { delayMs: delaysOfB() };
-        const { fails, delayMs } = during(outages);
-        return { fails, delayMs: sumOf(delayMs, delaysOfA()) };
+        if (client === 'B') {
+          const start = once(failures.at(-1)!.atMs + 1);
+          const hold = once(HOUR_MS + MINUTE_MS, ({ method }) => method === 'release');
+          return { delayMs: sumOf(start, hold, patientPolling()) };
+        }
+        const { fails, delayMs } = during(trial.outages);
+        let failuresLeft = failures.length;
+        const letBFirst = once(MINUTE_MS, (request) => {
+          if (request.fails) failuresLeft -= 1;
+          return failuresLeft === 0 && asksForLock(request);
+        });
+        return { fails, delayMs: sumOf(delayMs, letBFirst, waiter()) };
       },
-      search: { replay: '', maxSteps: MAX_STEPS_IN_AN_HOUR },
+      search: { replay: '', maxSteps: MAX_STEPS_IN_AN_HOUR + STEPS_PER_FAILURE * failures.length },
     });
   }
 }
 
-function variationOf(
-  outages: Outage[],
-  victims: string[],
-  search: Variation['search'],
-  delaysOf?: (client: string) => Delay | undefined,
-): Variation {
+const stateOf = ({ db, api }: Servers): string | undefined =>
+  fingerprint([db.rows, api.index, api.redeemed]);
+
+function variationOf(outages: Outage[], victims: string[], search: Variation['search']): Variation {
   const failures = outages.reduce((sum, { length }) => sum + length, 0);
   return {
-    story: outages.length > 0 ? describeOutages(outages, victims) : undefined,
+    story: describeOutages(outages, victims),
     conditionsOf(client) {
       const { fails, delayMs } = during(victims.includes(client) ? outages : []);
-      return { fails, delayMs: sumOf(delayMs, patientPolling(), delaysOf?.(client)) };
+      return { fails, delayMs: sumOf(delayMs, patientPolling()) };
     },
     search: { maxSteps: 3 * MAX_STEPS + STEPS_PER_FAILURE * failures, ...search },
   };
 }
 
-/** Delays the first request that matches. */
-function once(ms: number, matches: (...args: Parameters<Delay>) => boolean = () => true): Delay {
-  let isUsed = false;
-  return (request, isPolling) => {
-    if (isUsed || !matches(request, isPolling)) return 0;
-    isUsed = true;
-    return ms;
-  };
-}
-
 /** Delays a client's first request to `db` or `api` under a lock, so that the other client waits. */
-function slowAfterLocking(): Delay {
+function slowUnderLock(): Delay {
   let hasLocked = false;
-  return once(1, (request) => (hasLocked ||= asksForLock(request)) && request.server !== 'lock');
+  const slow = once(1, (request) => (hasLocked ||= asksForLock(request)) && request.server !== 'lock');
+  return sumOf(slow, patientPolling());
 }
-
-const sumOf =
-  (...delays: (Delay | undefined)[]): Delay =>
-  (request, isPolling) =>
-    delays.reduce((sum, delay) => sum + (delay?.(request, isPolling) ?? 0), 0);

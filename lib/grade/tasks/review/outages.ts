@@ -1,103 +1,131 @@
 // Chooses the outages that a call meets. There are endlessly many, so each is chosen by what the
 // call did in the previous ones: a call that never retries is tried only with single failures.
+import sumBy from 'lodash/sumBy';
 import uniq from 'lodash/uniq';
 import type { Conditions } from './app';
+import { HOUR_MS } from './delays';
 import { nameOf, type PastRequest } from './servers';
 
-/** A series of one client's requests to `db` or `api` that fail. */
+/** Makes one of a client's requests to `db` or `api` fail, and then the retries of that request. */
 export interface Outage {
   /** The outage begins with the client's `nth` request that has this method, counting from 1. */
   method: string;
   nth: number;
-  /** How many requests fail before the outage ends. */
+  /** How many attempts fail before the outage ends. */
   length: number;
-  /** Only the first request and its retries fail, as when a database still serves reads. */
-  isPartial?: boolean;
 }
 
-/** Runs the call during these outages, and returns its requests to `db` and `api`. */
-export type Trial<Yielded> = (outages: Outage[]) => Generator<Yielded, PastRequest[]>;
+/** What a call has done during some outages. */
+export interface Trial {
+  outages: Outage[];
+  requests: PastRequest[];
+  hasThrown: boolean;
+}
 
-/** This length outlasts the usual limits on attempts. */
-export const LONG = 16;
-/** A client has to wait for a day after this many failures, which outlasts a limit on time. */
-const SLOW_AFTER = LONG - 2;
+/** In an outage of this length, the 15th failure takes a day, which outlasts a limit on time. */
+const LONG = 16;
 /** A function that still retries after this many failures is assumed never to give up. */
 const VERY_LONG = 1_100;
-const DAY_MS = 86_400_000;
+/** This is enough to fail a request, the code that handles its error, and that code's fallback. */
+const MAX_OUTAGES = 3;
 
 /** Returns the conditions of a client that meets these outages, for one run. */
 export function during(outages: Outage[]): Conditions {
   const counts: Record<string, number> = {};
-  const states = outages.map((outage) => ({ ...outage, first: '', failures: 0 }));
+  const states = outages.map((outage) => ({ ...outage, name: '', failures: 0 }));
+  let active: (typeof states)[number] | undefined;
   return {
     fails(request) {
-      const { server, method } = request;
-      if (server === 'lock') return false;
+      const { method } = request;
       counts[method] = (counts[method] ?? 0) + 1;
       for (const state of states) {
-        if (state.method === method && state.nth === counts[method]) state.first = nameOf(request);
+        if (state.method === method && state.nth === counts[method]) state.name = nameOf(request);
       }
-      const active = states.find(
-        ({ first, failures, length, isPartial }) =>
-          first && failures < length && (!isPartial || first === nameOf(request)),
+      active = states.find(
+        ({ name, failures, length }) => name && failures < length && name === nameOf(request),
       );
       if (active) active.failures += 1;
       return active !== undefined;
     },
-    delayMs: ({ fails }) =>
-      fails && states.some(({ length, failures }) => length === LONG && failures === SLOW_AFTER + 1)
-        ? DAY_MS
-        : 0,
+    delayMs: () => (active?.length === LONG && active.failures === LONG - 1 ? 24 * HOUR_MS : 0),
   };
 }
 
 /** Describes outages for a verdict. */
 export function describeOutages(outages: Outage[], clients: string[]): string {
+  if (outages.length === 0) return '';
   const owners = clients.map((client) => `${client}'s`).join(' and ');
-  if (outages.length > 1) return `${owners} requests meet two outages.`;
-  const [{ method, length }] = outages;
-  if (length > 1) return `${owners} requests meet an outage, which begins at \`${method}\`.`;
-  return clients.length > 1
-    ? `One request of each client throws an error.`
-    : `One of ${owners} requests throws an error.`;
+  return clients.length === 1 && sumBy(outages, 'length') === 1
+    ? `One of ${owners} requests throws an error.`
+    : `An outage makes some of ${owners} requests throw an error.`;
+}
+
+/** Returns a call's failed requests. */
+export const failuresIn = ({ requests }: Trial): PastRequest[] =>
+  requests.filter(({ fails }) => fails);
+
+/** Returns each pair of consecutive things that a call did. */
+function transitionsOf({ requests, hasThrown }: Trial): string[] {
+  const events = requests.map((each) => `${nameOf(each)} ${each.locks.length} ${each.fails}`);
+  return [...events, hasThrown ? 'throw' : 'return'].map((event, i) => `${events[i - 1]} ${event}`);
 }
 
 /**
- * Starts an outage at each request of a call, with every length that can make a difference. If the
- * call continues after an error, a second outage then starts at each of its remaining requests.
+ * Starts an outage at each request of a call, and lengthens it if the call retries. Wherever the
+ * call does something new, another outage then starts at each of its remaining requests.
  *
- * @param requests what the call sends if only the `earlier` outages happen
+ * @param run makes the call during some outages
+ * @param healthy what the call does without an outage
+ * @returns the trials in which the call did something new
  */
-export function* tryOutages<Yielded>(
-  trial: Trial<Yielded>,
-  requests: PastRequest[],
-  earlier: Outage[] = [],
-): Generator<Yielded, void> {
-  const before = requests.filter(({ fails }) => fails).length;
-  const first = requests.findLastIndex(({ fails }) => fails) + 1;
-  for (let i = first; i < requests.length; i += 1) {
-    const { method } = requests[i];
-    const nth = requests.slice(0, i + 1).filter((each) => each.method === method).length;
-    const once = [...earlier, { method, nth, length: 1 }];
-    const afterOne = yield* trial(once);
-    if (!afterOne.slice(0, -1).slice(i).some(({ fails }) => fails)) continue;
+export function* findRevealingOutages<Yielded>(
+  run: (outages: Outage[]) => Generator<Yielded, Trial>,
+  healthy: Trial,
+): Generator<Yielded, Trial[]> {
+  const known = new Set(transitionsOf(healthy));
+  const revealing = [healthy];
 
-    // The very first retry of a second outage would only lengthen the first outage.
-    for (const isPartial of [false, true]) {
-      function* lasting(length: number): Generator<Yielded, PastRequest[]> {
-        const sent = yield* trial([...earlier, { method, nth, length, isPartial }]);
-        return sent.filter(({ fails }) => fails).slice(before);
-      }
-      const failed = yield* lasting(LONG);
-      if (earlier.length === 0) {
-        const limit = failed.length > SLOW_AFTER ? (yield* lasting(VERY_LONG)).length : failed.length;
-        // The last attempt often has code of its own, and an outage may end just in time for it.
-        const lengths = uniq([2, 3, limit - 1]).filter((n) => n > 1 && n < limit);
-        for (const length of lengths) if (length < VERY_LONG - 1) yield* lasting(length);
-      }
-      if (uniq(failed.map(nameOf)).length === 1) break; // A partial outage would be the same.
-    }
-    if (earlier.length === 0) yield* tryOutages(trial, afterOne, once);
+  function* attempt(outages: Outage[]): Generator<Yielded, Trial> {
+    const trial = yield* run(outages);
+    const { size } = known;
+    for (const transition of transitionsOf(trial)) known.add(transition);
+    if (known.size > size) revealing.push(trial);
+    return trial;
   }
+
+  // This loop also visits the trials that are added while it runs.
+  for (const earlier of revealing) {
+    if (earlier.outages.length === MAX_OUTAGES) break;
+    for (const start of remainingRequestsOf(earlier)) {
+      const first = yield* attempt([...earlier.outages, { ...start, length: 1 }]);
+      if (!isRetried(first) || (earlier !== healthy && first !== revealing.at(-1))) continue;
+
+      const countFailures = function* (length: number): Generator<Yielded, number> {
+        const trial = yield* attempt([...earlier.outages, { ...start, length }]);
+        return failuresIn(trial).length - failuresIn(earlier).length;
+      };
+      let limit = yield* countFailures(LONG);
+      if (limit >= LONG - 1) limit = yield* countFailures(VERY_LONG);
+      // The last attempt often has code of its own, and an outage may end just in time for it.
+      for (const length of uniq([2, 3, limit - 1])) {
+        if (length > 1 && length < Math.min(limit, VERY_LONG - 1)) yield* countFailures(length);
+      }
+    }
+  }
+  return revealing.slice(1);
+}
+
+/** Returns the requests to `db` and `api` that follow a call's last failure. */
+function remainingRequestsOf({ requests }: Trial): Omit<Outage, 'length'>[] {
+  const lastFailure = requests.findLastIndex(({ fails }) => fails);
+  const counts: Record<string, number> = {};
+  return requests.flatMap(({ server, method }, i) => {
+    counts[method] = (counts[method] ?? 0) + 1;
+    return i > lastFailure && server !== 'lock' ? { method, nth: counts[method] } : [];
+  });
+}
+
+function isRetried({ requests }: Trial): boolean {
+  const [failed, ...rest] = requests.slice(requests.findLastIndex(({ fails }) => fails));
+  return rest.some((request) => nameOf(request) === nameOf(failed));
 }

@@ -21,7 +21,10 @@ export interface Case<Args> {
   rows: Rows;
   /** The arguments of A, B and C. */
   calls: Args[];
-  /** Three calls have too many orderings, so only those with this many preemptions are tried. */
+  /**
+   * Three calls have too many orderings, so only those with this many preemptions are tried.
+   * The default is 2, which exposes a lock whose key comes from a value that changes.
+   */
   preemptions?: number;
 }
 

@@ -15,9 +15,6 @@ export interface Ending {
 /** The endings of the calls that have ended, by client. */
 export type Endings = Record<string, Ending>;
 
-/** A client that has found a lock busy this many times in a row is taken to be waiting for it. */
-const MIN_POLLS = 4;
-
 /** Finds a call that has ended without doing its work, unless one of its own requests has failed. */
 export function findUnfinishedCall({ history }: Servers, endings: Endings): string | undefined {
   for (const client in endings) {
@@ -77,12 +74,11 @@ export function findEndlessPolling(servers: Servers, endings: Endings): string |
   const { history, lock } = servers;
   const waiting: { key: string; client: string }[] = [...lock.waiting];
   for (const client of new Set(history.map((each) => each.client))) {
-    const latest = history
-      .filter((each) => each.client === client && each.server === 'lock')
-      .slice(-MIN_POLLS);
-    const key = latest[0]?.args[0] as string;
-    const polls = latest.filter(({ method, args }) => method === 'tryAcquire' && args[0] === key);
-    if (polls.length === MIN_POLLS && !(client in endings)) waiting.push({ key, client });
+    const latest = history.findLast((each) => each.client === client && each.server === 'lock');
+    if (latest?.method !== 'tryAcquire' || client in endings) continue;
+    const key = latest.args[0] as string;
+    const hasAcquired = lock.holders.get(key) === client && !latest.locks.includes(key);
+    if (!hasAcquired) waiting.push({ key, client });
   }
   return findEndlessWait(servers, endings, waiting);
 }

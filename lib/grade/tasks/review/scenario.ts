@@ -35,7 +35,7 @@ export interface Variation {
   hasLaterCall?: boolean;
   /** Observes the end of each run. */
   onEnd?(servers: Servers, endings: Endings): void;
-  search?: Pick<ReviewScenario, 'replay' | 'maxSteps' | 'faults' | 'upTo' | 'maxOrderings'>;
+  search?: Pick<ReviewScenario, 'replay' | 'maxSteps' | 'faults' | 'upTo'>;
 }
 
 /** Creates the scenarios of one function. */
@@ -45,14 +45,12 @@ export const CLIENTS = ['A', 'B', 'C'];
 export const MAX_STEPS = 100;
 /** A sleep may end before a request completes this many times, so sleeping doesn't fix a race. */
 const MAX_SLOW_REQUESTS = 2;
-/** Looking for endless polling takes time, so it is done only once in this many requests. */
-const POLLING_INTERVAL = 16;
 
 /** Returns the search in which the function is called as the case describes. */
 export function scenarioOf<Args extends unknown[]>(
   requirement: Requirement<Args>,
   code: Code<Args>,
-  { setting, rows, calls, preemptions = 1 }: Case<Args>,
+  { setting, rows, calls, preemptions = 2 }: Case<Args>,
   { story, conditionsOf, isUnrelated, hasLaterCall, onEnd, search }: Variation = {},
 ): ReviewScenario {
   const callsInWords = calls.map(
@@ -61,7 +59,8 @@ export function scenarioOf<Args extends unknown[]>(
   );
   /** The connections of the current run. */
   const connections: Record<string, Connection> = {};
-  let endlessPolling: string | undefined;
+  /** If the search stops a run because it doesn't end, that run is the longest. */
+  let longest: [Servers, Endings] | undefined;
 
   const shared =
     (rule: (servers: Servers, endings: Endings) => string | undefined) =>
@@ -91,9 +90,7 @@ export function scenarioOf<Args extends unknown[]>(
   }
 
   function judgeWaits(servers: Servers, endings: Endings): string | undefined {
-    const { history } = servers;
-    if (history.length % POLLING_INTERVAL === 0 && history.length <= MAX_STEPS)
-      endlessPolling = findEndlessPolling(servers, endings) ?? endlessPolling;
+    if (servers.history.length >= (longest?.[0].history.length ?? 0)) longest = [servers, endings];
     return findEndlessWait(servers, endings);
   }
 
@@ -145,7 +142,7 @@ export function scenarioOf<Args extends unknown[]>(
     // The search reads this after its runs.
     get adviceIfEndless() {
       return (
-        endlessPolling ??
+        (longest && findEndlessPolling(...longest)) ??
         'If it waits in a loop, make sure that another client can end that wait. To wait for a lock, you can use `acquire` or `withLock`.'
       );
     },

@@ -1,8 +1,8 @@
 // The situations in which every function of lesson 22 is tried.
 import { type ReviewScenario, type ScenarioMaker, scenarioOf } from './scenario';
-import { outageScenarios } from './outage-scenarios';
+import { OutageScenarios } from './outage-scenarios';
 import type { Case, Code, Requirement } from './requirement';
-import { HOUR_MS, LongWaits, MAX_STEPS_IN_AN_HOUR } from './long-waits';
+import { HOUR_MS, LongWaits, MAX_STEPS_IN_AN_HOUR } from './delays';
 
 /** Yields the scenarios, simplest first. Each has to be searched before the next is requested. */
 export function* scenariosFor<Args extends unknown[]>(
@@ -21,7 +21,8 @@ export function* scenariosFor<Args extends unknown[]>(
   const pairs = cases.filter(({ calls }) => calls.length === 2);
   const waits = new LongWaits();
   for (const pair of pairs) yield* withSlowRequests(scenario, pair, waits);
-  yield* outageScenarios(requirement, scenario, pairs, waits);
+  const outages = new OutageScenarios(requirement, scenario, waits);
+  for (const pair of pairs) yield* outages.of(pair);
 }
 
 /** Makes each of A's requests slow in turn, which exposes a client that stops waiting for a lock. */

@@ -1,9 +1,11 @@
-// Slows down a client that polls for a lock, so that a long wait doesn't take long to simulate.
+// The simulated time that a client's requests take in the scenarios of lesson 22.
 import type { Conditions } from './app';
 
-type Delay = Conditions['delayMs'];
+/** A delay counts the requests that it sees, so each run needs a new one. */
+export type Delay = Conditions['delayMs'];
 
-export const HOUR_MS = 3_600_000;
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 60 * MINUTE_MS;
 export const MAX_STEPS_IN_AN_HOUR = 20_000;
 
 /** How often a client can poll for a lock in an hour. */
@@ -30,4 +32,22 @@ export class LongWaits {
 export function patientPolling(): Delay {
   let polls = 0;
   return (_, isPolling) => (isPolling ? Math.min(8 ** polls++, 2 ** 31) - 1 : 0);
+}
+
+/** Delays only the first request that matches. */
+export function once(
+  ms: number,
+  matches: (...args: Parameters<Delay>) => boolean = () => true,
+): Delay {
+  let isUsed = false;
+  return (request, isPolling) => {
+    if (isUsed || !matches(request, isPolling)) return 0;
+    isUsed = true;
+    return ms;
+  };
+}
+
+/** Adds up several delays. */
+export function sumOf(...delays: Delay[]): Delay {
+  return (request, isPolling) => delays.reduce((sum, delay) => sum + delay(request, isPolling), 0);
 }
