@@ -1,5 +1,6 @@
 // The situations in which a function of lesson 22 meets an outage. Each outage is first tried in a
 // single ordering, and gets the costlier searches only if the function does something new in it.
+import sumBy from 'lodash/sumBy';
 import { fingerprint } from '../../../race/core/fingerprint';
 import {
   type Delay,
@@ -54,18 +55,23 @@ export class OutageScenarios<Args> {
 
   /** Yields the scenarios of a case with two calls. */
   *of(pair: Case<Args>): Scenarios {
-    const paths = new Set<string>();
+    let pathOfA: string | undefined;
     for (const victim of ['A', 'B']) {
       const run = (outages: Outage[]): Scenarios<Trial> => this.#inOneOrdering(pair, victim, outages);
       const healthy = yield* run([]);
       const path = healthy.requests.map(({ method }) => method).join();
-      if (paths.has(path)) continue;
-      paths.add(path);
       const known = this.#trialsByPath.get(path);
       const trials = known ?? (yield* findRevealingOutages(run, healthy));
       this.#trialsByPath.set(path, trials);
       const upTo = known ? PREEMPTIONS.otherCases : PREEMPTIONS.firstCase;
-      for (const trial of trials) yield* this.#besideOtherCalls(pair, victim, trial, upTo);
+      // If B only repeats A's path, it can still differ in the order in which it acquires locks.
+      for (const trial of path === pathOfA ? trials.filter(locksAgain) : trials) {
+        if (!known && locksAgain(trial)) yield this.#withUnrelatedCall(trial);
+        if (this.#beyondRepair.has(trial.outages)) continue;
+        yield* this.#inManyOrderings(pair, victim, trial, upTo);
+        if (victim === 'A' && locksAgain(trial)) yield this.#withBusyLock(pair, trial);
+      }
+      pathOfA = path;
     }
   }
 
@@ -74,12 +80,10 @@ export class OutageScenarios<Args> {
     const isAlone = victim === 'A';
     // Unlike a replay, a search repeats its run, which exposes a variable that outlives a call.
     const isRepeated = isAlone && outages.every(({ length }) => length <= MAX_SEARCHED_FAILURES);
-    const variation = variationOf(outages, [victim], isRepeated ? { upTo: 0 } : { replay: '' });
+    const search = isRepeated ? { upTo: 0 } : { replay: '' };
     let trial: Trial | undefined;
     yield* this.#withLaterCall(isAlone ? { ...pair, calls: pair.calls.slice(0, 1) } : pair, {
-      ...variation,
-      conditionsOf: (client) =>
-        client === victim ? variation.conditionsOf!(client) : { delayMs: slowUnderLock() },
+      ...variationOf(outages, [victim], search, slowUnderLock),
       onEnd: (servers, endings) => {
         const requests = servers.history.filter(({ client }) => client === victim);
         trial ??= { outages, requests, hasThrown: Boolean(endings[victim].thrown) };
@@ -89,19 +93,20 @@ export class OutageScenarios<Args> {
     return trial!;
   }
 
-  *#besideOtherCalls(pair: Case<Args>, victim: string, trial: Trial, upTo: number): Scenarios {
-    const { outages, requests } = trial;
+  /** Lets the other client start at once, and then at the end of the victim's backoff. */
+  *#inManyOrderings(pair: Case<Args>, victim: string, trial: Trial, upTo: number): Scenarios {
     const failures = failuresIn(trial);
-    const locksAgain = requests.slice(requests.indexOf(failures[0])).some(asksForLock);
-    if (locksAgain) {
-      const variation = variationOf(outages, ['A', 'B'], { replay: '' });
-      yield this.scenario(this.requirement.unrelated, { ...variation, isUnrelated: true });
-    }
-    if (this.#beyondRepair.has(outages)) return;
-    if (failures.length <= MAX_SEARCHED_FAILURES)
-      yield* this.#withLaterCall(pair, variationOf(outages, [victim], { upTo }));
-    if (victim === 'A' && requests.slice(requests.indexOf(failures.at(-1)!)).some(asksForLock))
-      yield this.#withBusyLock(pair, trial);
+    if (failures.length > MAX_SEARCHED_FAILURES) return;
+    const startingAfter = (ms: number): Variation =>
+      variationOf(trial.outages, [victim], { upTo }, () => once(ms));
+    yield* this.#withLaterCall(pair, startingAfter(0));
+    const endMs = trial.requests.at(-1)!.atMs;
+    if (endMs > failures[0].atMs) yield this.scenario(pair, startingAfter(endMs));
+  }
+
+  #withUnrelatedCall({ outages }: Trial): ReviewScenario {
+    const variation = variationOf(outages, ['A', 'B'], { replay: '' });
+    return this.scenario(this.requirement.unrelated, { ...variation, isUnrelated: true });
   }
 
   /**
@@ -165,12 +170,23 @@ export class OutageScenarios<Args> {
 const stateOf = ({ db, api }: Servers): string | undefined =>
   fingerprint([db.rows, api.index, api.redeemed]);
 
-function variationOf(outages: Outage[], victims: string[], search: Variation['search']): Variation {
-  const failures = outages.reduce((sum, { length }) => sum + length, 0);
+/** Whether a call asks for a lock after an error. */
+const locksAgain = ({ requests }: Trial): boolean =>
+  requests.slice(requests.findIndex(({ fails }) => fails)).some(asksForLock);
+
+/** @param delayOfOthers creates the delay of a client that isn't a victim */
+function variationOf(
+  outages: Outage[],
+  victims: string[],
+  search: Variation['search'],
+  delayOfOthers: () => Delay = () => once(0),
+): Variation {
+  const failures = sumBy(outages, 'length');
   return {
     story: describeOutages(outages, victims),
     conditionsOf(client) {
-      const { fails, delayMs } = during(victims.includes(client) ? outages : []);
+      if (!victims.includes(client)) return { delayMs: sumOf(delayOfOthers(), patientPolling()) };
+      const { fails, delayMs } = during(outages);
       return { fails, delayMs: sumOf(delayMs, patientPolling()) };
     },
     search: { maxSteps: 3 * MAX_STEPS + STEPS_PER_FAILURE * failures, ...search },
@@ -180,6 +196,5 @@ function variationOf(outages: Outage[], victims: string[], search: Variation['se
 /** Delays a client's first request to `db` or `api` under a lock, so that the other client waits. */
 function slowUnderLock(): Delay {
   let hasLocked = false;
-  const slow = once(1, (request) => (hasLocked ||= asksForLock(request)) && request.server !== 'lock');
-  return sumOf(slow, patientPolling());
+  return once(1, (request) => (hasLocked ||= asksForLock(request)) && request.server !== 'lock');
 }

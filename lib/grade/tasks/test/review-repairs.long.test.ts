@@ -63,7 +63,7 @@ async function refreshIfExpired(app: App, user: string, store: Store = app.db) {
 
 table('login', checkLogin, 'request changes', {
   'right: always locks': (app, user) => app.locks.withLock(user, () => refreshIfExpired(app, user)),
-  'right: locks the refresh token and reads again': async (app, user) => {
+  'wrong: locks the refresh token and reads again': async (app, user) => {
     const login = await readLogin(app, user);
     return login.expired
       ? app.locks.withLock(`${user}:${login.refresh}`, () => refreshIfExpired(app, user))

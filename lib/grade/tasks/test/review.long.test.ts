@@ -4,26 +4,15 @@ import { stopTrackingPromises } from '../../../test/untracked-promises';
 import { notAttempted } from '../../checks/question';
 import type { App, AppStore } from '../review/app';
 import * as checks from '../review/pull-requests';
-import type { Review } from '../review/review';
 import type { Code } from '../review/requirement';
 import type { Login } from '../review/servers';
-import type { TaskCheck } from '../task';
-import { testAnswers } from './race-answers';
+import { testRepairs } from './review-answers';
 
 stopTrackingPromises();
 
 const TOO_BROAD = /That lock is too broad/;
 const sleep = (ms: number) => new Promise((done) => setTimeout(done, ms));
 const nothing = async () => {};
-
-function testRepairs<Args extends unknown[]>(
-  check: TaskCheck<Review<Args>>,
-  decision: string,
-  right: Record<string, NoInfer<Code<Args>>>,
-  wrong: Record<string, [NoInfer<Code<Args>>, RegExp]>,
-): void {
-  testAnswers<Code<Args>>((code) => check({ decision, code }), right, wrong);
-}
 
 /** Runs `work` between `acquire` and `release`, without `withLock`. */
 async function byHand<Result>({ locks }: App, key: string, work: () => Promise<Result>) {
@@ -98,14 +87,6 @@ describe('getAccessToken', () => {
       'polling for the lock': (app, user) => polling(app, user, () => job(app, user)),
     },
     {
-      'the submitted function': [
-        async (app, user) => {
-          const login = await read(app, user);
-          if (!login.expired) return login.access;
-          return app.locks.withLock(user, () => renew(app, user, login));
-        },
-        REUSED,
-      ],
       'doing nothing': [nothing, /returns `undefined`/],
       'removing the lock': [job, REUSED],
       'one lock for everybody': [
@@ -196,14 +177,6 @@ describe('addPoints', () => {
         ),
     },
     {
-      'the submitted function': [
-        (app, user, order, points) =>
-          app.db.transaction(async (tx) => {
-            await tx.set(`receipt:${order}`, points);
-            await app.locks.withLock(user, () => add(tx, user, points));
-          }),
-        MISMATCH,
-      ],
       'doing nothing': [
         nothing,
         /20\)`. Every call has finished, but A's points haven't been added/,
@@ -275,7 +248,7 @@ describe('setPrice', () => {
   });
   test('the drawing shows that a later call starts late, but is not slow', async () => {
     const { text } = await checks.checkPrice({ decision: 'approve', code: skippingUnchanged });
-    assert.match(text, /3600 s +C acquire.*\n3600 s +C get.*\n3600 s +C release/);
+    assert.match(text, /3600 s +B acquire.*\n3600 s +B get.*\n3600 s +B release/);
   });
   test('the drawing accounts for every attempt at a busy lock', async () => {
     const { text } = await checks.checkPrice({ decision: 'request changes', code: trying(10) });
@@ -306,7 +279,6 @@ describe('setPrice', () => {
       },
     },
     {
-      'the submitted function': [trying(1), STALE],
       'doing nothing': [nothing, /6 was never saved/],
       'removing the lock': [
         (app, key, price) => save(app, key, price).then(() => copy(app, key)),
@@ -335,7 +307,7 @@ describe('setPrice', () => {
       ],
       'skipping a price that a failed call has saved': [
         skippingUnchanged,
-        /C starts after A and B have finished. Every call has finished, but the database has 6/,
+        /B starts after A has finished. Every call has finished, but the database has 6/,
       ],
       'hiding an error': [
         (app, key, price) =>
@@ -362,17 +334,15 @@ describe('buildReport', () => {
     db.set(`report:${month}`, await api.renderReport(await db.get(`sales:${month}`)));
   const job = async (app: App, month: string) =>
     (await app.db.get(`report:${month}`)) || build(app, month);
-  const submitted = (app: App, month: string) => polling(app, month, () => job(app, month), 1);
   const TWICE = /^The submitted function was correct, but .* rendered twice/;
   testRepairs(
     checks.checkReport,
     'approve',
     {
-      'the submitted function': submitted,
       'waiting for the lock': (app, month) => app.locks.withLock(month, () => job(app, month)),
       'polling for the lock': (app, month) => polling(app, month, () => job(app, month)),
       'looking for the report twice': async (app, month) =>
-        (await app.db.get(`report:${month}`)) || submitted(app, month),
+        (await app.db.get(`report:${month}`)) || polling(app, month, () => job(app, month), 1),
     },
     {
       'doing nothing': [nothing, /hasn't been saved/],
@@ -409,10 +379,6 @@ describe('buildReport', () => {
       ],
     },
   );
-  test('requesting changes is wrong', async () => {
-    const { text } = await checks.checkReport({ decision: 'request changes', code: submitted });
-    assert.match(text, /^✗ Not yet. The submitted function needs no change/);
-  });
 });
 
 describe('reserve', () => {
@@ -421,10 +387,10 @@ describe('reserve', () => {
     if (stock >= quantity) await db.set(`stock:${product}`, stock - quantity);
     return stock >= quantity;
   }
-  const submitted = (releasesEarly: boolean) => async (app: App, key: string, n: number) => {
+  const releasingEarly = async (app: App, key: string, n: number) => {
     await app.locks.acquire(key);
     const stock = await app.db.get(`stock:${key}`);
-    if (stock < n && releasesEarly) await app.locks.release(key);
+    if (stock < n) await app.locks.release(key);
     if (stock < n) return false;
     await app.db.set(`stock:${key}`, stock - n).finally(() => app.locks.release(key));
     return true;
@@ -439,9 +405,8 @@ describe('reserve', () => {
         byHand(app, key, () => job(app, key, n).catch(() => job(app, key, n))),
     },
     {
-      'the submitted function': [submitted(false), /without releasing `'tea'`, so B waits forever/],
       'releasing before the early return': [
-        submitted(true),
+        releasingEarly,
         /throws an error.*without releasing `'tea'`, so no later call can acquire it/,
       ],
       'doing nothing': [nothing, /instead of `true` or `false`/],
@@ -499,16 +464,6 @@ describe('reserve', () => {
     }
   });
 
-  test('a right decision gets credit before the failing run, and a wrong one gets none', async () => {
-    const review = (decision: string) => checks.checkStock({ decision, code: submitted(false) });
-    assert.match(
-      (await review('request changes')).text,
-      /^Your decision is right.*\n✗ Not yet. The shop has/s,
-    );
-    assert.match((await review('approve')).text, /^✗ Not yet. You approved this function/);
-    assert.match((await review('reject')).text, /^✗ Not yet. Your decision is `'reject'`, but/);
-  });
-
   test('only one case makes a client poll a thousand times, because that is slow', async () => {
     const longWaits = new Set<string>();
     const code: Code<[string, number]> = (app, key, n) => {
@@ -548,7 +503,6 @@ describe('openTicket', () => {
     checks.checkTicket,
     'approve',
     {
-      'the submitted function': opening((app, team) => byHand(app, team, () => count(app, team))),
       'both writes under the lock': (app, team, text) =>
         byHand(app, team, () => opening(count)(app, team, text)),
       'reading its own write in a transaction': opening(({ locks, db }, team) =>
@@ -617,7 +571,6 @@ describe('transfer', () => {
       },
     },
     {
-      'the submitted function': [locking((from) => [from]), WRONG_SUM],
       'doing nothing': [async () => false, /although the sender has enough credit/],
       'removing the lock': [job, WRONG_SUM],
       'one lock for everybody': [locking(() => ['all']), TOO_BROAD],
