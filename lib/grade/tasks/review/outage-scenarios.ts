@@ -17,10 +17,14 @@ import {
   during,
   failuresIn,
   findRevealingOutages,
+  LONG,
   type Outage,
+  remainingRequestsOf,
+  type Start,
   type Trial,
 } from './outages';
 import type { Case, Requirement } from './requirement';
+import type { Endings } from './rules';
 import {
   CLIENTS,
   MAX_STEPS,
@@ -33,8 +37,6 @@ import { asksForLock, type Servers } from './servers';
 type Scenarios<Result = void> = Generator<ReviewScenario, Result>;
 
 const STEPS_PER_FAILURE = 40;
-/** Cases that take the same path differ only in their data, so the first gets the deepest search. */
-const PREEMPTIONS = { firstCase: 2, otherCases: 1 };
 /** An outage with more failures than this has too many orderings, so it is tried in only one. */
 const MAX_SEARCHED_FAILURES = 16;
 
@@ -44,8 +46,6 @@ export class OutageScenarios<Args> {
   readonly #trialsByPath = new Map<string, Trial[]>();
   /** The states that a later call has been tried on. */
   readonly #endStates = new Set<string | undefined>();
-  /** The outages after which the function can't be expected to work. */
-  readonly #beyondRepair = new Set<Outage[]>();
 
   constructor(
     private readonly requirement: Requirement<Args>,
@@ -55,24 +55,19 @@ export class OutageScenarios<Args> {
 
   /** Yields the scenarios of a case with two calls. */
   *of(pair: Case<Args>): Scenarios {
-    let pathOfA: string | undefined;
+    const tried = new Set<string>();
     for (const victim of ['A', 'B']) {
-      const run = (outages: Outage[]): Scenarios<Trial> => this.#inOneOrdering(pair, victim, outages);
+      const run = (outages: Outage[]): Scenarios<Trial> =>
+        this.#inOneOrdering(pair, victim, outages);
       const healthy = yield* run([]);
+      for (const start of remainingRequestsOf(healthy)) tried.add(idOf(victim, start));
       const path = healthy.requests.map(({ method }) => method).join();
       const known = this.#trialsByPath.get(path);
       const trials = known ?? (yield* findRevealingOutages(run, healthy));
       this.#trialsByPath.set(path, trials);
-      const upTo = known ? PREEMPTIONS.otherCases : PREEMPTIONS.firstCase;
-      // If B only repeats A's path, it can still differ in the order in which it acquires locks.
-      for (const trial of path === pathOfA ? trials.filter(locksAgain) : trials) {
-        if (!known && locksAgain(trial)) yield this.#withUnrelatedCall(trial);
-        if (this.#beyondRepair.has(trial.outages)) continue;
-        yield* this.#inManyOrderings(pair, victim, trial, upTo);
-        if (victim === 'A' && locksAgain(trial)) yield this.#withBusyLock(pair, trial);
-      }
-      pathOfA = path;
+      for (const trial of trials) yield* this.#besideOtherCalls(pair, victim, trial, !known);
     }
+    yield* this.#atOtherRequests(pair, tried);
   }
 
   /** A calls the function alone, whereas B finds the lock busy, which may lead to other requests. */
@@ -84,29 +79,55 @@ export class OutageScenarios<Args> {
     let trial: Trial | undefined;
     yield* this.#withLaterCall(isAlone ? { ...pair, calls: pair.calls.slice(0, 1) } : pair, {
       ...variationOf(outages, [victim], search, slowUnderLock),
-      onEnd: (servers, endings) => {
-        const requests = servers.history.filter(({ client }) => client === victim);
-        trial ??= { outages, requests, hasThrown: Boolean(endings[victim].thrown) };
-        if (this.requirement.isBeyondRepair?.(servers)) this.#beyondRepair.add(outages);
-      },
+      onEnd: (servers, endings) => (trial ??= trialOf(outages, victim, servers, endings)),
     });
     return trial!;
   }
 
-  /** Lets the other client start at once, and then at the end of the victim's backoff. */
-  *#inManyOrderings(pair: Case<Args>, victim: string, trial: Trial, upTo: number): Scenarios {
+  /** @param isFirst no earlier case has taken the victim's path, so this one gets the most effort */
+  *#besideOtherCalls(pair: Case<Args>, victim: string, trial: Trial, isFirst: boolean): Scenarios {
+    const { outages, requests, hasThrown } = trial;
     const failures = failuresIn(trial);
-    if (failures.length > MAX_SEARCHED_FAILURES) return;
-    const startingAfter = (ms: number): Variation =>
-      variationOf(trial.outages, [victim], { upTo }, () => once(ms));
-    yield* this.#withLaterCall(pair, startingAfter(0));
-    const endMs = trial.requests.at(-1)!.atMs;
-    if (endMs > failures[0].atMs) yield this.scenario(pair, startingAfter(endMs));
+    // A function that recovers by itself has to protect the other call until it has recovered.
+    const excusesLoss = hasThrown || !this.requirement.risksLoss?.(requests);
+
+    if (failures.length <= MAX_SEARCHED_FAILURES) {
+      const search = { upTo: isFirst && failures.length === 1 ? 2 : 1 };
+      yield* this.#withLaterCall(pair, { ...variationOf(outages, [victim], search), excusesLoss });
+      // By the end of a backoff, the other call would have finished, so it also starts that late.
+      const endMs = requests.at(-1)!.atMs;
+      if (endMs > failures[0].atMs) {
+        const variation = variationOf(outages, [victim], { upTo: 1 }, () => once(endMs));
+        yield this.scenario(pair, { ...variation, excusesLoss });
+      }
+    }
+
+    if (!requests.slice(requests.indexOf(failures[0])).some(asksForLock)) return;
+    if (victim === 'A') yield this.scenario(pair, { ...this.#withBusyLock(trial), excusesLoss });
+    if (isFirst) {
+      const variation = variationOf(outages, ['A', 'B'], { replay: '' });
+      yield this.scenario(this.requirement.unrelated, { ...variation, isUnrelated: true });
+    }
   }
 
-  #withUnrelatedCall({ outages }: Trial): ReviewScenario {
-    const variation = variationOf(outages, ['A', 'B'], { replay: '' });
-    return this.scenario(this.requirement.unrelated, { ...variation, isUnrelated: true });
+  /** Fails the requests that a call makes only if the other call interrupts it, as in a second pass. */
+  *#atOtherRequests(pair: Case<Args>, tried: Set<string>): Scenarios {
+    const starts = new Map<string, [victim: string, Start]>();
+    yield this.scenario(pair, {
+      search: { upTo: 1 },
+      onEnd(servers, endings) {
+        for (const victim in endings) {
+          for (const start of remainingRequestsOf(trialOf([], victim, servers, endings)))
+            if (!tried.has(idOf(victim, start))) starts.set(idOf(victim, start), [victim, start]);
+        }
+      },
+    });
+    for (const [victim, start] of starts.values()) {
+      for (const length of [1, LONG]) {
+        const variation = variationOf([{ ...start, length }], [victim], { upTo: 1 });
+        yield* this.#withLaterCall(pair, { ...variation, excusesLoss: true });
+      }
+    }
   }
 
   /**
@@ -121,9 +142,11 @@ export class OutageScenarios<Args> {
       ...variation,
       onEnd: (servers, endings) => {
         variation.onEnd?.(servers, endings);
-        endMs = Math.max(endMs, servers.history.at(-1)?.atMs ?? 0);
-        if (servers.history.some(({ fails }) => fails) && !requirement.isBeyondRepair?.(servers))
-          this.#endStates.add(stateOf(servers));
+        const { history, db, api } = servers;
+        endMs = Math.max(endMs, history.at(-1)?.atMs ?? 0);
+        const hasThrown = Object.values(endings).some(({ thrown }) => thrown);
+        if (history.some(({ fails }) => fails) && !(hasThrown && requirement.risksLoss?.(history)))
+          this.#endStates.add(fingerprint([db.rows, api.index, api.redeemed]));
       },
     });
     if (this.#endStates.size === known) return;
@@ -135,6 +158,7 @@ export class OutageScenarios<Args> {
       {
         story: `${variation.story} ${later} starts after ${others} finished.`,
         hasLaterCall: true,
+        excusesLoss: variation.excusesLoss,
         conditionsOf: (client) =>
           client === later ? { delayMs: once(endMs + HOUR_MS) } : variation.conditionsOf!(client),
         search: { ...variation.search, faults: { slow: 0 } },
@@ -143,10 +167,10 @@ export class OutageScenarios<Args> {
   }
 
   /** Lets B hold the lock for an hour, just when A asks for it again after its last failure. */
-  #withBusyLock(pair: Case<Args>, trial: Trial): ReviewScenario {
+  #withBusyLock(trial: Trial): Variation {
     const failures = failuresIn(trial);
     const waiter = this.waits.nextWaiter();
-    return this.scenario(pair, {
+    return {
       story: `${describeOutages(trial.outages, ['A'])} B then holds the lock for an hour.`,
       conditionsOf(client) {
         if (client === 'B') {
@@ -163,16 +187,16 @@ export class OutageScenarios<Args> {
         return { fails, delayMs: sumOf(delayMs, letBFirst, waiter()) };
       },
       search: { replay: '', maxSteps: MAX_STEPS_IN_AN_HOUR + STEPS_PER_FAILURE * failures.length },
-    });
+    };
   }
 }
 
-const stateOf = ({ db, api }: Servers): string | undefined =>
-  fingerprint([db.rows, api.index, api.redeemed]);
+const idOf = (client: string, { method, nth }: Start): string => `${client} ${method} ${nth}`;
 
-/** Whether a call asks for a lock after an error. */
-const locksAgain = ({ requests }: Trial): boolean =>
-  requests.slice(requests.findIndex(({ fails }) => fails)).some(asksForLock);
+function trialOf(outages: Outage[], victim: string, { history }: Servers, endings: Endings): Trial {
+  const requests = history.filter(({ client }) => client === victim);
+  return { outages, requests, hasThrown: Boolean(endings[victim].thrown) };
+}
 
 /** @param delayOfOthers creates the delay of a client that isn't a victim */
 function variationOf(

@@ -6,11 +6,14 @@ import type { Conditions } from './app';
 import { HOUR_MS } from './delays';
 import { nameOf, type PastRequest } from './servers';
 
-/** Makes one of a client's requests to `db` or `api` fail, and then the retries of that request. */
-export interface Outage {
-  /** The outage begins with the client's `nth` request that has this method, counting from 1. */
+/** A client's `nth` request that has this method, counting from 1. */
+export interface Start {
   method: string;
   nth: number;
+}
+
+/** Makes one of a client's requests to `db` or `api` fail, and then the retries of that request. */
+export interface Outage extends Start {
   /** How many attempts fail before the outage ends. */
   length: number;
 }
@@ -23,7 +26,7 @@ export interface Trial {
 }
 
 /** In an outage of this length, the 15th failure takes a day, which outlasts a limit on time. */
-const LONG = 16;
+export const LONG = 16;
 /** A function that still retries after this many failures is assumed never to give up. */
 const VERY_LONG = 1_100;
 /** This is enough to fail a request, the code that handles its error, and that code's fallback. */
@@ -116,7 +119,7 @@ export function* findRevealingOutages<Yielded>(
 }
 
 /** Returns the requests to `db` and `api` that follow a call's last failure. */
-function remainingRequestsOf({ requests }: Trial): Omit<Outage, 'length'>[] {
+export function remainingRequestsOf({ requests }: Trial): Start[] {
   const lastFailure = requests.findLastIndex(({ fails }) => fails);
   const counts: Record<string, number> = {};
   return requests.flatMap(({ server, method }, i) => {

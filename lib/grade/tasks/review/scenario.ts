@@ -33,6 +33,8 @@ export interface Variation {
   isUnrelated?: boolean;
   /** The last call starts after the others have ended. */
   hasLaterCall?: boolean;
+  /** After a failure that `risksLoss` describes, only the rules about locks apply. */
+  excusesLoss?: boolean;
   /** Observes the end of each run. */
   onEnd?(servers: Servers, endings: Endings): void;
   search?: Pick<ReviewScenario, 'replay' | 'maxSteps' | 'faults' | 'upTo'>;
@@ -51,7 +53,7 @@ export function scenarioOf<Args extends unknown[]>(
   requirement: Requirement<Args>,
   code: Code<Args>,
   { setting, rows, calls, preemptions = 2 }: Case<Args>,
-  { story, conditionsOf, isUnrelated, hasLaterCall, onEnd, search }: Variation = {},
+  { story, conditionsOf, isUnrelated, hasLaterCall, excusesLoss, onEnd, search }: Variation = {},
 ): ReviewScenario {
   const callsInWords = calls.map(
     (args, i) =>
@@ -64,14 +66,19 @@ export function scenarioOf<Args extends unknown[]>(
 
   const shared =
     (rule: (servers: Servers, endings: Endings) => string | undefined) =>
-    ({ db: servers }: RaceViews<Resources>, returned: Record<string, unknown>): string | undefined =>
+    (
+      { db: servers }: RaceViews<Resources>,
+      returned: Record<string, unknown>,
+    ): string | undefined =>
       rule(servers, returned as Endings);
+  const isExcused = ({ history }: Servers): boolean =>
+    Boolean(excusesLoss && requirement.risksLoss?.(history));
   const callsSoFar = (endings: Endings): Call<Args>[] =>
     calls.map((args, i) => ({ client: CLIENTS[i], args, result: endings[CLIENTS[i]]?.result }));
 
-  /** Puts the mistake before its effect, if the run shows what the mistake was. */
+  /** Drops an excused problem, and puts the mistake before any other, if the run shows the mistake. */
   function explain(servers: Servers, endings: Endings, problem?: string): string | undefined {
-    if (!problem) return undefined;
+    if (!problem || isExcused(servers)) return undefined;
     const cause = findMishandledError(servers, endings) ?? findEarlyRelease(connections);
     return cause ? `${cause} ${problem}` : problem;
   }
@@ -81,7 +88,10 @@ export function scenarioOf<Args extends unknown[]>(
 
   function judgeEnd(servers: Servers, endings: Endings): string | undefined {
     onEnd?.(servers, endings);
-    const [thrown, returned] = partition(callsSoFar(endings), ({ client }) => endings[client].thrown);
+    const [thrown, returned] = partition(
+      callsSoFar(endings),
+      ({ client }) => endings[client].thrown,
+    );
     const isDue = hasLaterCall || thrown.length === 0;
     const problem =
       requirement.atEnd?.(servers, returned, thrown) ??
@@ -131,7 +141,9 @@ export function scenarioOf<Args extends unknown[]>(
     maxSteps: MAX_STEPS,
     ...search,
     invariants: {
-      'a call finishes its work': shared(findUnfinishedCall),
+      'a call finishes its work': shared((servers, endings) =>
+        isExcused(servers) ? undefined : findUnfinishedCall(servers, endings),
+      ),
       ...mapValues(requirement.invariants, own),
       ...(isUnrelated && { 'unrelated calls use different locks': shared(findSharedLock) }),
       'every wait for a lock ends': shared(judgeWaits),

@@ -67,7 +67,18 @@ describe('getAccessToken', () => {
   testRepairs(
     checks.checkLogin,
     'request changes',
-    { 'retrying each request under the lock': refreshing((...args) => renew(...args, 3)) },
+    {
+      'retrying each request under the lock': refreshing((...args) => renew(...args, 3)),
+      'saving in a transaction, whose commit can fail': (app, user) =>
+        app.locks.withLock(user, () =>
+          app.db.transaction(async (tx) => {
+            const login = await tx.get<Login>(`login:${user}`);
+            if (!login.expired) return login.access;
+            const renewed = await app.api.refreshLogin(login.refresh);
+            return tx.set(`login:${user}`, renewed).then(() => renewed.access);
+          }),
+        ),
+    },
     {
       'clearing the login before refreshing it': [
         refreshing((app, user, login) => save(app, user, null).then(() => renew(app, user, login))),
@@ -145,7 +156,8 @@ describe('buildReport', () => {
       "storing the string 'unavailable' as a status": (app, month) =>
         poll(app, month, 1, async () => {
           await app.db.set(`status:${month}`, 'unavailable');
-          if ((await app.db.get<string>(`status:${month}`)) === 'unavailable') await job(app, month);
+          if ((await app.db.get<string>(`status:${month}`)) === 'unavailable')
+            await job(app, month);
         }),
       'retrying with the lock released in between': (app, month) =>
         retry(2, () => poll(app, month, 1, () => job(app, month))),
@@ -339,7 +351,9 @@ describe('setPrice', () => {
       'reading again for a retry, but without the lock': [resending(copy), STALE],
       'backing off, and then reading again without the lock': [
         afterSaving((app, key) =>
-          retry(4, () => lockedCopy(app, key), 100).catch(() => sleep(100).then(() => copy(app, key))),
+          retry(4, () => lockedCopy(app, key), 100).catch(() =>
+            sleep(100).then(() => copy(app, key)),
+          ),
         ),
         STALE,
       ],
@@ -355,9 +369,30 @@ describe('setPrice', () => {
         ),
         STALE,
       ],
+      'skipping a price that it has recorded as indexed': [
+        (app, key, price) =>
+          app.locks.withLock(key, async () => {
+            await app.db.set(`price:${key}`, price);
+            if ((await app.db.get(`indexed:${key}`)) === price) return;
+            await app.api.indexPrice(key, price).then(() => app.db.set(`indexed:${key}`, price));
+          }),
+        /C starts after A and B have finished.*the search index has/,
+      ],
+      'swallowing errors only in a second pass': [
+        afterSaving(async (app, key) => {
+          const pass = () =>
+            poll(app, key, 1, async () => {
+              const price = await read(app, key);
+              return app.api.indexPrice(key, price).then(() => price);
+            });
+          let sent = await pass();
+          while (sent && sent !== (await read(app, key))) sent = await pass().catch(() => 0);
+        }),
+        HIDDEN,
+      ],
       'leaving the retry to a timer': [
         resending(async (app, key) => setTimeout(() => lockedCopy(app, key).catch(ignore), 100)),
-        /returns first|never reaches the caller/,
+        /A returns first and calls `indexPrice` only later/,
       ],
       'restoring the old price after the release': [
         async (app, key, price) => {
