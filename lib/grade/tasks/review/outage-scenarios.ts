@@ -32,7 +32,7 @@ import {
   type ScenarioMaker,
   type Variation,
 } from './scenario';
-import { asksForLock, type Servers } from './servers';
+import { asksForLock, risksLosingLogin, type Servers } from './servers';
 
 type Scenarios<Result = void> = Generator<ReviewScenario, Result>;
 
@@ -89,7 +89,7 @@ export class OutageScenarios<Args> {
     const { outages, requests, hasThrown } = trial;
     const failures = failuresIn(trial);
     // A function that recovers by itself has to protect the other call until it has recovered.
-    const excusesLoss = hasThrown || !this.requirement.risksLoss?.(requests);
+    const excusesLoss = hasThrown || !risksLosingLogin(requests);
 
     if (failures.length <= MAX_SEARCHED_FAILURES) {
       const search = { upTo: isFirst && failures.length === 1 ? 2 : 1 };
@@ -145,7 +145,7 @@ export class OutageScenarios<Args> {
         const { history, db, api } = servers;
         endMs = Math.max(endMs, history.at(-1)?.atMs ?? 0);
         const hasThrown = Object.values(endings).some(({ thrown }) => thrown);
-        if (history.some(({ fails }) => fails) && !(hasThrown && requirement.risksLoss?.(history)))
+        if (history.some(({ fails }) => fails) && !(hasThrown && risksLosingLogin(history)))
           this.#endStates.add(fingerprint([db.rows, api.index, api.redeemed]));
       },
     });

@@ -1,6 +1,6 @@
 // How a pull request of lesson 22 states what its function has to do.
 import type { App } from './app';
-import type { PastRequest, Rows, Servers } from './servers';
+import type { Rows, Servers } from './servers';
 
 export type Code<Args extends unknown[]> = (app: App, ...args: Args) => Promise<unknown>;
 
@@ -38,8 +38,6 @@ export interface Requirement<Args> {
   unrelated: Case<Args>;
   /** A call that follows an outage, and has to work whatever the earlier calls have left behind. */
   later: Args;
-  /** Whether a request has failed at a point where giving up loses data, whatever the function does. */
-  risksLoss?(requests: PastRequest[]): boolean;
   invariants?: Record<string, Rule<Args>>;
   /** Applies at the end of every run. */
   atEnd?(servers: Servers, returned: Call<Args>[], thrown: Call<Args>[]): string | undefined;

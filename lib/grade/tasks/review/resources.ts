@@ -3,7 +3,7 @@ import cloneDeep from 'lodash/cloneDeep';
 import type { RaceRequest, RaceResource, RaceSnapshot } from '../../../race/browser';
 import { formatValue } from '../../../race/core/format';
 import { START_MS } from '../../../race/core/globals';
-import { type Request, type Rows, type ServerName, Servers } from './servers';
+import type { Request, ServerName, Servers } from './servers';
 
 /**
  * A failed request gets a reply without a `value`. The client turns that reply into an error,
@@ -19,13 +19,13 @@ type Resource = RaceResource<{ send(request: Request): Promise<Reply> }, Servers
 /** Each server is a resource, so that it has a lane in the drawing. Their views are one object. */
 export type Resources = Record<ServerName, Resource>;
 
-/** Returns the resources of a search, whose database starts every run with these rows. */
-export function resourcesWith(rows: Rows): Resources {
+/** Returns the resources of a search, which creates new servers for each run. */
+export function resourcesOf(create: () => Servers): Resources {
   let servers: Servers;
   const resource = (name: ServerName): Resource => ({
     open: async ({ clock }) => ({
       // `race` resets the resources in order, so the first one starts the run.
-      reset: async () => (name === 'lock' ? (servers = new Servers(rows)) : servers),
+      reset: async () => (name === 'lock' ? (servers = create()) : servers),
       connect: (submit) => ({
         handle: {
           send: (request) =>

@@ -8,7 +8,7 @@ import type { Scenario } from '../../checks/search';
 import { type Conditions, connect, type Connection } from './app';
 import { drawingOf } from './drawing';
 import type { Call, Case, Code, Requirement, Rule } from './requirement';
-import { type Resources, resourcesWith } from './resources';
+import { type Resources, resourcesOf } from './resources';
 import {
   type Ending,
   type Endings,
@@ -19,7 +19,7 @@ import {
   findSharedLock,
   findUnfinishedCall,
 } from './rules';
-import type { Servers } from './servers';
+import { Servers } from './servers';
 
 export type ReviewScenario = Scenario<Resources>;
 
@@ -33,7 +33,7 @@ export interface Variation {
   isUnrelated?: boolean;
   /** The last call starts after the others have ended. */
   hasLaterCall?: boolean;
-  /** After a failure that `risksLoss` describes, only the rules about locks apply. */
+  /** A refresh token may be used again after a request has failed that might have saved its login. */
   excusesLoss?: boolean;
   /** Observes the end of each run. */
   onEnd?(servers: Servers, endings: Endings): void;
@@ -71,14 +71,12 @@ export function scenarioOf<Args extends unknown[]>(
       returned: Record<string, unknown>,
     ): string | undefined =>
       rule(servers, returned as Endings);
-  const isExcused = ({ history }: Servers): boolean =>
-    Boolean(excusesLoss && requirement.risksLoss?.(history));
   const callsSoFar = (endings: Endings): Call<Args>[] =>
     calls.map((args, i) => ({ client: CLIENTS[i], args, result: endings[CLIENTS[i]]?.result }));
 
-  /** Drops an excused problem, and puts the mistake before any other, if the run shows the mistake. */
+  /** Puts the mistake before its effect, if the run shows what the mistake was. */
   function explain(servers: Servers, endings: Endings, problem?: string): string | undefined {
-    if (!problem || isExcused(servers)) return undefined;
+    if (!problem) return undefined;
     const cause = findMishandledError(servers, endings) ?? findEarlyRelease(connections);
     return cause ? `${cause} ${problem}` : problem;
   }
@@ -129,7 +127,7 @@ export function scenarioOf<Args extends unknown[]>(
 
   return {
     setting: [setting, `${listOf(callsInWords)}.`, story].filter(Boolean).join(' '),
-    shared: resourcesWith(rows),
+    shared: resourcesOf(() => new Servers(rows, excusesLoss)),
     clients: Object.fromEntries(
       calls.map((args, i) => [
         CLIENTS[i],
@@ -141,9 +139,7 @@ export function scenarioOf<Args extends unknown[]>(
     maxSteps: MAX_STEPS,
     ...search,
     invariants: {
-      'a call finishes its work': shared((servers, endings) =>
-        isExcused(servers) ? undefined : findUnfinishedCall(servers, endings),
-      ),
+      'a call finishes its work': shared(findUnfinishedCall),
       ...mapValues(requirement.invariants, own),
       ...(isUnrelated && { 'unrelated calls use different locks': shared(findSharedLock) }),
       'every wait for a lock ends': shared(judgeWaits),

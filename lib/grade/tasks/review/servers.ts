@@ -104,10 +104,13 @@ class Api {
   readonly redeemed: string[] = [];
   readonly index: Record<string, number> = {};
 
+  constructor(private readonly allowsReuse: () => boolean) {}
+
   /** A reused token isn't an error, because that would replace the message of the check's rule. */
   refreshLogin(token: string): Login | string {
     if (!/^r\d+$/.test(token)) throw new Error(`${token} is not a refresh token.`);
     const isReused = this.redeemed.includes(token);
+    if (isReused && this.allowsReuse()) return loginAfter(token);
     this.redeemed.push(token);
     return isReused ? 'already used' : loginAfter(token);
   }
@@ -127,12 +130,13 @@ type Methods = Record<string, (...args: unknown[]) => unknown>;
 export class Servers {
   readonly lock = new LockService();
   readonly db: Database;
-  readonly api = new Api();
+  readonly api: Api;
   /** The requests of all clients, oldest first. */
   readonly history: PastRequest[] = [];
 
-  constructor(rows: Rows) {
+  constructor(rows: Rows, excusesLoss = false) {
     this.db = new Database(rows);
+    this.api = new Api(() => excusesLoss && risksLosingLogin(this.history));
   }
 
   /** Records a request, and performs it unless it fails. It returns a promise if it has to wait. */
@@ -144,6 +148,18 @@ export class Servers {
     if (fails) return undefined;
     return (this[server] as unknown as Methods)[method](...args, client);
   }
+}
+
+/**
+ * Whether a client's request to `db` has failed after that client had used up a refresh token. If
+ * the client then gives up, the new login is lost, which no function can prevent.
+ */
+export function risksLosingLogin(requests: PastRequest[]): boolean {
+  const refreshers = new Set<string>();
+  return requests.some(({ client, server, method, fails }) => {
+    if (method === 'refreshLogin' && !fails) refreshers.add(client);
+    return fails && server === 'db' && refreshers.has(client);
+  });
 }
 
 /** Whether a request asks for a lock. */

@@ -209,9 +209,9 @@ describe('addPoints', () => {
     {
       'three attempts that swallow the last error': [swallowing(3), HIDDEN],
       'a thousand attempts that swallow the last error': [swallowing(1_000), HIDDEN],
-      'retrying for an hour, and then returning': [
+      'retrying for two hours, and then returning': [
         async (app, ...args) => {
-          for (const end = Date.now() + 3_600_000; Date.now() < end; await sleep(100)) {
+          for (const end = Date.now() + 7_200_000; Date.now() < end; await sleep(100)) {
             if (await locked(app, ...args).catch(ignore)) return;
           }
         },
