@@ -157,7 +157,6 @@ export class OutageScenarios<Args> {
       { ...tried, calls: [...tried.calls, requirement.later] },
       {
         story: `${variation.story} ${later} starts after ${others} finished.`,
-        hasLaterCall: true,
         excusesLoss: variation.excusesLoss,
         conditionsOf: (client) =>
           client === later ? { delayMs: once(endMs + HOUR_MS) } : variation.conditionsOf!(client),

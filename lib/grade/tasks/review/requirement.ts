@@ -43,7 +43,7 @@ export interface Requirement<Args> {
   atEnd?(servers: Servers, returned: Call<Args>[], thrown: Call<Args>[]): string | undefined;
   /**
    * Applies at the end of a run, to the calls that have returned. If a call has thrown, the rule
-   * waits for the `later` call, which has to finish the work.
+   * applies only if another call has begun since then, because that call has to finish the work.
    */
   eventually?: Rule<Args>;
 }

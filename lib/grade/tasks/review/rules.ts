@@ -5,7 +5,8 @@ import { asksForLock, nameOf, type PastRequest, type Servers } from './servers';
 /** How a call has ended. */
 export interface Ending {
   result?: unknown;
-  thrown?: { error: unknown };
+  /** `requests` counts the requests of all clients that had been served by then. */
+  thrown?: { error: unknown; requests: number };
   /** A method that was still in progress when the call returned. */
   unawaited?: string;
   /** A method that the client called after its call had returned, for example from a timer. */
@@ -29,6 +30,14 @@ export function findUnfinishedCall({ history }: Servers, endings: Endings): stri
       : `${client}'s call throws ${quote(thrown.error)}, although no request has failed, so its work is left undone.`;
   }
   return undefined;
+}
+
+/** Returns whether a client sent its first request only after every failed call had thrown. */
+export function followsErrors({ history }: Servers, endings: Endings, client: string): boolean {
+  const start = history.findIndex((each) => each.client === client);
+  return Object.values(endings).every(
+    ({ thrown }) => !thrown || start < 0 || thrown.requests <= start,
+  );
 }
 
 /** Finds a lock that two unrelated calls have asked for. */
@@ -118,8 +127,8 @@ function findIgnoredError(
   ending: Ending | undefined,
 ): string | undefined {
   if (ending?.thrown) return undefined;
-  if (ending)
+  const continues = after.some(({ server }) => server !== 'lock');
+  if (ending && !(continues && method === 'get'))
     return `The error never reaches the caller, because ${client} returns after its \`${method}\` has failed. A call that gives up has to throw.`;
-  if (after.every(({ server }) => server === 'lock')) return undefined;
-  return `${client} continues although its \`${method}\` has failed.`;
+  return continues ? `${client} continues although its \`${method}\` has failed.` : undefined;
 }

@@ -18,6 +18,7 @@ import {
   findMishandledError,
   findSharedLock,
   findUnfinishedCall,
+  followsErrors,
 } from './rules';
 import { Servers } from './servers';
 
@@ -31,8 +32,6 @@ export interface Variation {
   conditionsOf?(client: string): Partial<Conditions>;
   /** The calls must not share a lock. */
   isUnrelated?: boolean;
-  /** The last call starts after the others have ended. */
-  hasLaterCall?: boolean;
   /** A refresh token may be used again after a request has failed that might have saved its login. */
   excusesLoss?: boolean;
   /** Observes the end of each run. */
@@ -53,13 +52,14 @@ export function scenarioOf<Args extends unknown[]>(
   requirement: Requirement<Args>,
   code: Code<Args>,
   { setting, rows, calls, preemptions = 2 }: Case<Args>,
-  { story, conditionsOf, isUnrelated, hasLaterCall, excusesLoss, onEnd, search }: Variation = {},
+  { story, conditionsOf, isUnrelated, excusesLoss, onEnd, search }: Variation = {},
 ): ReviewScenario {
   const callsInWords = calls.map(
     (args, i) =>
       `${CLIENTS[i]} calls \`${requirement.name}(app, ${args.map((arg) => literal(arg)).join(', ')})\``,
   );
-  /** The connections of the current run. */
+  /** The servers and the connections of the current run. */
+  let current: Servers;
   const connections: Record<string, Connection> = {};
   /** If the search stops a run because it doesn't end, that run is the longest. */
   let longest: [Servers, Endings] | undefined;
@@ -77,7 +77,7 @@ export function scenarioOf<Args extends unknown[]>(
   /** Puts the mistake before its effect, if the run shows what the mistake was. */
   function explain(servers: Servers, endings: Endings, problem?: string): string | undefined {
     if (!problem) return undefined;
-    const cause = findMishandledError(servers, endings) ?? findEarlyRelease(connections);
+    const cause = findMishandledError(servers, endings) ?? findEarlyRelease(connections, endings);
     return cause ? `${cause} ${problem}` : problem;
   }
 
@@ -90,7 +90,7 @@ export function scenarioOf<Args extends unknown[]>(
       callsSoFar(endings),
       ({ client }) => endings[client].thrown,
     );
-    const isDue = hasLaterCall || thrown.length === 0;
+    const isDue = returned.some(({ client }) => followsErrors(servers, endings, client));
     const problem =
       requirement.atEnd?.(servers, returned, thrown) ??
       (isDue ? requirement.eventually?.(servers, returned) : undefined);
@@ -113,21 +113,24 @@ export function scenarioOf<Args extends unknown[]>(
         return delayMs?.(request, isPolling) ?? 0;
       },
     }));
+    // Ending without waiting for a release does no harm.
+    const unawaited = (): string | undefined => inProgress().find((method) => method !== 'release');
     try {
       const result = await code(app, ...args);
-      // Returning without waiting for a release does no harm.
-      returned = { result, unawaited: inProgress().find((method) => method !== 'release') };
+      returned = { result, unawaited: unawaited() };
       if (!returned.unawaited) await untilIdle();
       return returned;
     } catch (error) {
+      if (!unawaited()) await untilIdle();
+      const requests = current.history.length;
       await untilIdle();
-      return { thrown: { error } };
+      return { thrown: { error, requests } };
     }
   }
 
   return {
     setting: [setting, `${listOf(callsInWords)}.`, story].filter(Boolean).join(' '),
-    shared: resourcesOf(() => new Servers(rows, excusesLoss)),
+    shared: resourcesOf(() => (current = new Servers(rows, excusesLoss))),
     clients: Object.fromEntries(
       calls.map((args, i) => [
         CLIENTS[i],
@@ -158,11 +161,18 @@ export function scenarioOf<Args extends unknown[]>(
   };
 }
 
-function findEarlyRelease(connections: Record<string, Connection>): string | undefined {
+function findEarlyRelease(
+  connections: Record<string, Connection>,
+  endings: Endings,
+): string | undefined {
   for (const [client, { outlivedLock }] of Object.entries(connections)) {
     const method = outlivedLock();
+    const advice =
+      endings[client]?.thrown && method !== 'transaction'
+        ? "This happens, for example, with `Promise.all`, which rejects at the first error and doesn't wait for the other requests."
+        : 'This happens, for example, if a `try` block returns a promise without `await`, because the `finally` block then runs at once.';
     if (method)
-      return `${client} releases the lock while its call to \`${method}\` is still in progress. This happens, for example, if a \`try\` block returns a promise without \`await\`, because the \`finally\` block then runs at once.`;
+      return `${client} releases the lock while its call to \`${method}\` is still in progress. ${advice}`;
   }
   return undefined;
 }

@@ -161,6 +161,10 @@ describe('buildReport', () => {
         }),
       'retrying with the lock released in between': (app, month) =>
         retry(2, () => poll(app, month, 1, () => job(app, month))),
+      async 'throwing without waiting for the release'(app, month) {
+        if (!(await app.locks.tryAcquire(month))) return;
+        await job(app, month).finally(() => void app.locks.release(month));
+      },
     },
     {
       'giving up silently after five attempts': [

@@ -261,10 +261,12 @@ describe('setPrice', () => {
     {
       'waiting for the lock': (app, product, price) =>
         save(app, product, price).then(() => byHand(app, product, () => copy(app, product))),
-      'both writes under the lock': (app, product, price) =>
-        app.locks.withLock(product, () =>
-          Promise.all([save(app, product, price), app.api.indexPrice(product, price)]),
-        ),
+      'both writes at once, which end under the lock': (app, product, price) =>
+        app.locks.withLock(product, async () => {
+          const writes = [save(app, product, price), app.api.indexPrice(product, price)];
+          await Promise.allSettled(writes);
+          await Promise.all(writes);
+        }),
       'polling for the lock': trying(Infinity),
       async 'polling without sleeping, and releasing without awaiting'(app, key, price) {
         await save(app, key, price);
