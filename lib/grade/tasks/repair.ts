@@ -1,4 +1,5 @@
 // The task of lesson 15, in which the learner finds the stores whose prices a script has overwritten.
+import isEqual from 'lodash/isEqual';
 import sortBy from 'lodash/sortBy';
 import xor from 'lodash/xor';
 import { createShop } from '../../real/importer/shop';
@@ -24,6 +25,7 @@ const TUESDAY = {
   file: 'tuesday.csv',
   prices: { milk: 119 },
 };
+const WEDNESDAY = { ...MONDAY, upload: 3, file: 'wednesday.csv' };
 const SCRIPT = { ...MONDAY, written_by: 'scripts', application: 'reprice.js' };
 const OTHER_SCRIPT = {
   ...TUESDAY,
@@ -48,6 +50,13 @@ const CHANGES = new Map([
   [90, [MONDAY, SCRIPT, OTHER_LOGIN]],
   [93, [MONDAY, TUESDAY, OTHER_SCRIPT, SCRIPT, TUESDAY]],
   [95, [MONDAY, OTHER_LOGIN, { ...SCRIPT, application: 'psql' }]],
+  // The store is repaired, and a later file then happens to return to the script's prices.
+  [96, [MONDAY, TUESDAY, SCRIPT, TUESDAY, WEDNESDAY]],
+  // An administrator undoes a discount and restores it, so the whole row matches the script's entry.
+  [
+    98,
+    [MONDAY, TUESDAY, OTHER_SCRIPT, OTHER_LOGIN, { ...OTHER_LOGIN, prices: OTHER_SCRIPT.prices }],
+  ],
 ]);
 
 /** Makes the shop's other tables agree with the history, because a query may join them. */
@@ -101,13 +110,27 @@ function firstMistake(history: Row[], found: number[]): Verdict | undefined {
   const fact = last
     ? `its most recent change, entry ${last.entry}, was made by \`${last.written_by}\``
     : 'the history has no change to that store';
+  const changes = history.filter(({ store_id }) => store_id === store);
   const message = found.includes(store)
-    ? `Your query returned store ${store}, but ${fact}.`
+    ? `Your query returned store ${store}, but ${fact}.${noteOnEqualPrices(changes)}`
     : `Your query didn't return store ${store}, although ${fact}.`;
-  const rows = history
-    .filter(({ store_id }) => store_id === store)
-    .map(({ entry, written_by, application, file }) => ({ entry, written_by, application, file }));
+  const rows = changes.map(({ entry, written_by, application, file, prices }) => ({
+    entry,
+    written_by,
+    application,
+    file,
+    'price of milk': prices.milk,
+  }));
   return failed(message, dataTable(rows, `The history of store ${store} in this check`));
+}
+
+/** Returns a sentence to add to a failure if `scripts` once wrote the store's current prices. */
+function noteOnEqualPrices(changes: Row[]): string {
+  const match = changes.find(
+    ({ written_by, prices }) => written_by === 'scripts' && isEqual(prices, changes.at(-1)!.prices),
+  );
+  if (!match) return '';
+  return ` The login \`scripts\` wrote the same prices in entry ${match.entry}, but equal values don't show who wrote the current prices.`;
 }
 
 function storeIn(row: Row): number {

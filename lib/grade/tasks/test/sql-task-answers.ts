@@ -259,14 +259,13 @@ const repair: Answers = {
     `WITH r AS (SELECT *, rank() OVER (PARTITION BY store_id ORDER BY entry DESC) FROM catalogue_history) SELECT store_id::bigint AS id FROM r WHERE rank = 1 AND ${BY_SCRIPTS}`,
     `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING max(entry) = max(entry) FILTER (WHERE ${BY_SCRIPTS})`,
     `SELECT store_id FROM store_catalogue c WHERE 'scripts' = (SELECT written_by FROM catalogue_history WHERE store_id = c.store_id ORDER BY entry DESC LIMIT 1)`,
-    `${JOINED} (store_id, prices) WHERE ${BY_SCRIPTS}`,
     `${JOINED} (store_id, fence, upload, file, prices) WHERE ${BY_SCRIPTS} AND entry = (SELECT max(entry) FROM catalogue_history WHERE store_id = c.store_id)`,
     `${latest('store_id, entry DESC', BY_SCRIPTS)} AND store_id IN (SELECT store_id FROM import_lock JOIN store_catalogue USING (store_id) WHERE token >= fence AND file IS NOT NULL)`,
   ],
   wrong: [
     [
       `SELECT DISTINCT store_id FROM catalogue_history WHERE ${BY_SCRIPTS}`,
-      /returned store 61.*`importer`/,
+      /returned store 61.*`importer`\.$/,
     ],
     ['SELECT 17 WHERE false', /didn't return store 17/],
     ['VALUES (17), (23), (64), (70), (75), (81), (95)', /didn't return store 18/],
@@ -278,6 +277,16 @@ const repair: Answers = {
     [latest('store_id, entry DESC', `application LIKE '%.%'`), /didn't return store 95.*`scripts`/],
     [`${JOINED} (store_id, fence) WHERE ${BY_SCRIPTS}`, /returned store 90.*`admin`/],
     [`${JOINED} (store_id, file) WHERE ${BY_SCRIPTS}`, /returned store 93.*`importer`/],
+    [
+      `${JOINED} (store_id, prices) WHERE ${BY_SCRIPTS}`,
+      /returned store 96.*`importer`.*same prices/,
+    ],
+    ...['file, prices', 'fence, prices', 'fence, upload, file, prices'].map(
+      (columns): [string, RegExp] => [
+        `${JOINED} (store_id, ${columns}) WHERE ${BY_SCRIPTS}`,
+        /returned store 98.*`admin`.*same prices/,
+      ],
+    ),
     [
       `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING bool_or(${BY_SCRIPTS}) AND NOT bool_or(written_by = 'admin') AND max(entry) = max(entry) FILTER (WHERE written_by <> 'importer')`,
       /didn't return store 95/,
