@@ -18,11 +18,30 @@ interface CallSequences {
   start: string;
   calls: string[];
   maxCalls: number;
+  /** Returns sentences that name the rule which a wrong result breaks. */
+  brokenRule(mistake: Mistake): string;
+}
+
+/** A call of one of the instance's methods, with the result that the reference class returned. */
+export interface Call {
+  method: string;
+  args: unknown[];
+  result: unknown;
+  atMs: number;
+}
+
+/** A wrong result in the last line of a sequence. Every shorter sequence has passed. */
+export interface Mistake {
+  /** The calls of the whole sequence, including those of its last line. */
+  calls: Call[];
+  yours: unknown;
+  expected: unknown;
 }
 
 /**
  * Creates a check that runs every sequence of calls on the learner's class and on a reference
- * class, starting with the shortest sequences. Its verdict shows the first difference.
+ * class, starting with the shortest sequences. Its verdict shows the first difference, and names
+ * the rule that it breaks.
  *
  * A sequence is skipped if the reference class throws, which is how that class marks calls that
  * make no sense. Where the reference class returns `undefined`, the learner's may return anything.
@@ -31,7 +50,13 @@ export function behavesLike(Reference: unknown, callSequences: CallSequences) {
   return (Answer: unknown): Verdict => {
     let tried = 0;
     for (const { lines, expected } of sequences(Reference, callSequences)) {
-      const failure = findDifference(Answer, lines, expected);
+      const ruleFor = (yours: unknown): string =>
+        callSequences.brokenRule({
+          calls: callsIn(Reference, lines),
+          yours,
+          expected: expected.at(-1),
+        });
+      const failure = findDifference(Answer, lines, expected, ruleFor);
       if (failure) return failure;
       tried += 1;
     }
@@ -48,6 +73,7 @@ function findDifference(
   Answer: unknown,
   lines: string[],
   expected: unknown[],
+  ruleFor: (yours: unknown) => string,
 ): Verdict | undefined {
   const matches = (results: unknown[], i: number): boolean =>
     isEqual(comparable(results[i], expected[i]), expected[i]);
@@ -61,9 +87,11 @@ function findDifference(
     // now, or if the failure disappears with a single instance, the instances must share state.
     const passedBefore = i > 0 && i < lines.length - 1;
     const [alone] = runSequence(Answer, lines, [CLOCK_STARTS_MS[wrong]]);
-    const cause = passedBefore || matches(alone, i) ? `${SHARED_STATE} ` : '';
+    const hasReturned = !(yours[i] instanceof Thrown || yours[i] instanceof Promise);
+    const cause =
+      passedBefore || matches(alone, i) ? SHARED_STATE : hasReturned && ruleFor(yours[i]);
     return failed(
-      cause + difference(upToHere, yours[i], expected[i]),
+      (cause ? `${cause} ` : '') + difference(upToHere, yours[i], expected[i]),
       callTable(upToHere, yours, expected),
     );
   }
@@ -105,7 +133,7 @@ const CLOCK_STARTS_MS = [1_000, 2_000];
  * instances take turns, so that any state that they share leads to a wrong result.
  */
 function runSequence(Class: unknown, lines: string[], clocksMs: number[]): unknown[][] {
-  const [, name] = /new (\w+)/.exec(lines[0])!;
+  const name = classNameIn(lines[0]);
   const scopes = clocksMs.map((ms): Scope => ({ [name]: Class, clock: new FakeClock(ms) }));
   const results = scopes.map((): unknown[] => []);
   for (const line of lines) {
@@ -115,6 +143,29 @@ function runSequence(Class: unknown, lines: string[], clocksMs: number[]): unkno
     }
   }
   return results;
+}
+
+/** Runs the lines on the reference class, and returns the calls that they make. */
+function callsIn(Reference: unknown, [start, ...lines]: string[]): Call[] {
+  const clock = new FakeClock(CLOCK_STARTS_MS[0]);
+  const scope: Scope = { [classNameIn(start)]: Reference, clock };
+  const calls: Call[] = [];
+  scope.it = new Proxy(Object(run(start, scope)), {
+    get(instance, method: string) {
+      if (typeof instance[method] !== 'function') return instance[method];
+      return (...args: unknown[]): unknown => {
+        const result = instance[method](...args);
+        calls.push({ method, args, result, atMs: clock.nowMs() });
+        return result;
+      };
+    },
+  });
+  for (const line of lines) run(line, scope);
+  return calls;
+}
+
+function classNameIn(start: string): string {
+  return /new (\w+)/.exec(start)![1];
 }
 
 function run(line: string, scope: Scope): unknown {

@@ -98,10 +98,24 @@ async function runSequence(
     const found = store?.file ?? null;
     if (found !== expected.file) {
       const after = `In this run, your token is ${learnerToken}. After ${file ? `an import with token ${token}` : sender}`;
-      return { message: `${after}, ${difference(found, expected)}.`, rows };
+      return {
+        message: `${brokenRule(sender, expected.file)} ${after}, ${difference(found, expected)}.`,
+        rows,
+      };
     }
   }
   return undefined;
+}
+
+function brokenRule(sender: Request['sender'], expectedFile: string | null): string {
+  if (sender === 'your statement') {
+    return expectedFile === null
+      ? 'Your statement must close the store unless a higher token has written to it.'
+      : 'Your statement must change nothing if its token is stale.';
+  }
+  return expectedFile === null
+    ? 'An import with a lower token than yours must not reopen the store.'
+    : 'After your statement, the store must still accept an import with the highest token, and reject a stale import.';
 }
 
 function difference(found: unknown, expected: { token: number; file: string | null }): string {

@@ -2,6 +2,7 @@ import type { Trace } from '../../sim/trace';
 import { anOrdering, predictsRun } from '../checks/short-answers';
 import { behavesLike } from '../checks/behaves-like';
 import type { Question } from '../checks/question';
+import { fencedAccountRule } from './broken-rules';
 
 /** The reference implementation for question 1.6. */
 class FencedAccount {
@@ -122,6 +123,7 @@ export const exercise1: Question[] = [
       start: 'const it = new FencedAccount(100)',
       calls: ['it.read(2)', 'it.write(2, 120)', 'it.read(9)', 'it.write(9, 190)', 'it.read(10)'],
       maxCalls: 4,
+      brokenRule: fencedAccountRule,
     }),
   },
   {

@@ -8,6 +8,7 @@ import { mention } from '../checks/message';
 import { predicts, readBoolean, refusedIn } from '../checks/short-answers';
 import type { Question } from '../checks/question';
 import { survivesRaces } from '../checks/survives-races';
+import { accountTableRule, holderRule, statementRule, versionedAccountRule } from './broken-rules';
 import { storageTests } from './storage-tests';
 
 /** The reference implementation for question 2.2. */
@@ -159,6 +160,7 @@ export const exercise2: Question[] = [
         "it.letsIn('bo', 11)",
       ],
       maxCalls: 5,
+      brokenRule: accountTableRule,
     }),
   },
   {
@@ -181,6 +183,7 @@ export const exercise2: Question[] = [
         'it.write(1, 120, it.read(1))',
       ],
       maxCalls: 5,
+      brokenRule: versionedAccountRule,
     }),
   },
   {
@@ -242,6 +245,7 @@ export const exercise2: Question[] = [
         'it.balance',
       ],
       maxCalls: 5,
+      brokenRule: statementRule,
     }),
   },
   {
@@ -266,6 +270,7 @@ export const exercise2: Question[] = [
       ],
       // Seven calls cover a grant, a renewal, and `mayWork` between their two expiry times.
       maxCalls: 7,
+      brokenRule: holderRule,
     }),
   },
 ];
