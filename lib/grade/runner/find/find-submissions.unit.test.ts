@@ -271,7 +271,7 @@ test('a file past a limit is refused, and the others are found', async (t) => {
   assert.match(rows.pop()!, /^h.zip: it is damaged or isn't a zip/);
   assert.deepEqual(rows, [
     "a.ipynb: its size is 500 MB, which exceeds the grader's limit of 50 MB",
-    "b.ipynb: the nesting depth of brackets in cell 1 is 20,000, which exceeds the grader's limit of 500",
+    "b.ipynb: the nesting depth of brackets in the 1st code cell of the notebook is 20,000, which exceeds the grader's limit of 500",
     "c.ipynb: its number of cells is 1,002, which exceeds the grader's limit of 1,000",
     "d.zip/z.zip/z.zip/z.zip: its nesting depth of zips is 4, which exceeds the grader's limit of 3",
     "e.zip/big.ipynb: its size is 3,000 MB, which exceeds the grader's limit of 50 MB",

@@ -4,6 +4,7 @@ import path from 'node:path';
 import has from 'lodash/has';
 import type { ManifestEntry } from '../../../manifest';
 import { isChallenge } from '../../challenges';
+import { placeOf } from '../cell-place';
 import { type Cell, exercisesIn } from '../cells';
 import type { FileEntry } from './entries';
 import { enforce, LIMITS, megabytes } from '../limits';
@@ -114,9 +115,11 @@ function enforceCodeLimits(cells: Cell[]): void {
   const code = cells.map(({ type, source }) => (type === 'code' ? source : ''));
   enforce('the size of its code', sumBy(code, 'length'), LIMITS.codeBytes, megabytes);
   for (const [index, source] of code.entries()) {
+    const depth = bracketDepth(source);
+    if (depth <= LIMITS.bracketDepth) continue;
     enforce(
-      `the nesting depth of brackets in cell ${index + 1}`,
-      bracketDepth(source),
+      `the nesting depth of brackets in the ${placeOf(cells, index)}`,
+      depth,
       LIMITS.bracketDepth,
     );
   }

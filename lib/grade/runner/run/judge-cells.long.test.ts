@@ -41,7 +41,10 @@ test('a process that gets no core for longer than the time limit loses no points
 
 test('a process that is killed, or a compiler that crashes, gives no grade', async () => {
   await assert.rejects(judged([`process.kill(process.pid, 'SIGKILL'); ${RIGHT}`]), /was killed/);
-  await assert.rejects(judged([`${'!'.repeat(500_000)}1`]), /compiling its cell 1/);
+  await assert.rejects(
+    judged([`${'!'.repeat(500_000)}1`]),
+    /compiling the 1st code cell of the notebook/,
+  );
 });
 
 test('ps reports what a process uses', () => {
@@ -81,8 +84,8 @@ test('whatever a cell or an answer does costs only its own question', async () =
     ],
     2_000,
   );
-  assert.match(said[0], /^failed in 1: Cell 1, .* ended the grading process/);
-  assert.match(said[1], /^failed in 2: Cell 2, .* didn't finish within 2 s/);
+  assert.match(said[0], /^failed in 1: The 1st code cell .* ended the grading process/);
+  assert.match(said[1], /^failed in 2: The 2nd code cell .* didn't finish within 2 s/);
   assert.match(said[2], /^failed in 3: .*line 1: Type 'number' is not assignable/);
   assert.equal(said[3], 'failed in 4: Your code ended the grading process.');
   assert.match(said[4], /^failed in 5: .*`Error: 2 \*\* 3 x{1,300}…`$/);

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { scoreQuestions } from '../../score';
+import { type Cell, EXERCISES, questionsOf } from '../cells';
+import { report } from '../export/report';
 import { judged } from '../test/judged';
+import { explain } from './judge-cells';
 
 test('a verdict says which cell counted, and why', async () => {
   const right = "{ finalBalance: 150, refused: 'nothing' }";
@@ -18,14 +22,23 @@ test('a verdict says which cell counted, and why', async () => {
   ]);
   assert.match(
     said[0],
-    /^failed in 3: .*Cells 2 and 3 each define `scenario1`, so only the last definition was graded.$/,
+    /^failed in 3: .*The 2nd code cell of the notebook and the 3rd code cell of the notebook each define `scenario1`, so only the last definition was graded.$/,
   );
-  assert.match(said[1], /^not attempted.*Cell 4 defines `scenario2`, but it is a Markdown cell/);
-  assert.match(said[2], /^not attempted in 5: .*notAttempted.*cell 5, line 3/);
-  assert.match(said[3], /^failed in 6: .*Cell 6 passes a different value/);
+  assert.match(
+    said[1],
+    /^not attempted.*The 1st Markdown cell of the notebook defines `scenario2`, but only code cells run/,
+  );
+  assert.match(said[2], /^not attempted in 5: .*notAttempted.*line 3 of the 4th code cell/);
+  assert.match(
+    said[3],
+    /^failed in 6: .*The 5th code cell of the notebook passes a different value/,
+  );
   assert.match(said[4], /^passed in 7/);
   assert.match(said[5], /^not attempted.*No code cell defines `FencedAccount`/);
-  assert.match(said[6], /^passed in 8: .*in cell 9 was not graded.*not assignable/);
+  assert.match(
+    said[6],
+    /^passed in 8: .*in the 8th code cell of the notebook was not graded.*not assignable/,
+  );
 });
 
 test('a failure names its first cause', async () => {
@@ -41,9 +54,39 @@ test('a failure names its first cause', async () => {
     "const refutation = { refused: 'A's write' };",
   ]);
   assert.match(said[6], /^failed in 9: .*The apostrophe in 'A's write' .*: "A's write"\.`$/);
-  assert.match(said[0], /^failed in 3: Cell 1, .*no exported member.*timelime/);
-  assert.match(said[1], /^failed in 4: Cell 1, .*no exported member/);
-  assert.match(said[2], /^failed in 5: .*move cell 6/);
-  assert.match(said[3], /^failed in 7: Cell 6, .*JSON/);
-  assert.match(said[4], /^failed in 8: Cell 8, .*Cannot find name 'check'/);
+  assert.match(said[0], /^failed in 3: The 1st code cell .*no exported member.*timelime/);
+  assert.match(said[1], /^failed in 4: The 1st code cell .*no exported member/);
+  assert.match(said[2], /^failed in 5: .*move the 6th code cell/);
+  assert.match(said[3], /^failed in 7: The 6th code cell .*JSON/);
+  assert.match(said[4], /^failed in 8: The 8th code cell .*Cannot find name 'check'/);
+});
+
+test('a grade locates a cell by the heading above it, and keeps its number for programs', () => {
+  const text = (source: string): Cell => ({ type: 'markdown', source });
+  const code = (source: string): Cell => ({ type: 'code', source });
+  const cells = [
+    text('# Exercise 1\n\n## 1.1 · Scenario 1'),
+    code('# This is no heading.'),
+    text('```sh\n# Nor is this.\n```'),
+    code('const scenario1 = 1;'),
+    text('## 1.2 · Scenario 2'),
+    code('const scenario2 = 1;'),
+    text('### My <i>notes</i>'),
+    code('const scenario2 = 2;'),
+  ];
+  const grade = scoreQuestions(questionsOf(EXERCISES[0]), (question) =>
+    explain(question, { result: 'failed', message: 'Why.' }, cells, []),
+  );
+  const shown = report('a.ipynb', grade);
+  assert.match(shown.text, /^1\.1 .* 2nd code cell under 1\.1$/m);
+  assert.match(shown.text, /^1\.2 .* 1st code cell under `My <i>notes<\/i>`$/m);
+  assert.match(
+    shown.text,
+    /The 1st code cell under 1\.2 and the 1st code cell under `My .* each define/,
+  );
+  assert.doesNotMatch(shown.html, /<i>/);
+  assert.deepEqual(
+    grade.questions.slice(0, 3).map(({ cell }) => cell),
+    [4, 8, undefined],
+  );
 });

@@ -1,7 +1,9 @@
 import truncate from 'lodash/truncate';
+import upperFirst from 'lodash/upperFirst';
 import { wordsOf } from '../../../kernel/names';
 import { failed, type Question, type Verdict } from '../../checks/question';
 import { quote } from '../../checks/message';
+import { placeOf } from '../cell-place';
 import { type Cell, checks, declares, isPlainCheck, withoutComments } from '../cells';
 import { enforce, LIMITS } from '../limits';
 import type { CellOutcome, Judgement } from './protocol';
@@ -51,7 +53,7 @@ export async function judgeCells(
         );
       case 'compile':
         throw new Error(
-          `compiling its cell ${step.index + 1} ${cause}. Simplify or remove that cell, and grade it again`,
+          `compiling the ${placeOf(cells, step.index)} ${cause}. Simplify or remove that cell, and grade it again`,
         );
       case 'run':
         outcomes[step.index] = {
@@ -75,6 +77,8 @@ export async function judgeCells(
 export interface Explained extends Pick<Verdict, 'result' | 'message'> {
   /** The number of the cell that was graded. Cells of all types are counted, starting from 1. */
   cell?: number;
+  /** Where a learner can find that cell, such as "1st code cell under 1.6". */
+  place?: string;
   /** A warning that the graded cell may not be the one that the learner intended. */
   note?: string;
 }
@@ -95,6 +99,7 @@ export function explain(
     ...cell,
     ...outcomes[index],
     number: index + 1,
+    place: () => placeOf(cells, index),
   }));
   const declaring = all.filter((cell) => cell.declared?.includes(answer) ?? declares(cell, answer));
   const definitions = declaring.filter(({ type }) => type === 'code');
@@ -119,29 +124,28 @@ export function explain(
 
   if (last?.error && last !== counted && last !== lastThatRan) {
     notes.push(
-      `The definition of \`${answer}\` in cell ${last.number} was not graded, because it has an error. ${describeRootCause(last, all)}`,
+      `The definition of \`${answer}\` in the ${last.place()} was not graded, because it has an error. ${describeRootCause(last, all)}`,
     );
   } else if (definitions.length > 1 && counted === last) {
-    const numbers = new Intl.ListFormat('en-GB').format(
-      definitions.map(({ number }) => `${number}`),
+    const places = new Intl.ListFormat('en-GB').format(
+      definitions.map(({ place }) => `the ${place()}`),
     );
     notes.push(
-      `Cells ${numbers} each define \`${answer}\`, so only the last definition was graded.`,
+      `${upperFirst(places)} each define \`${answer}\`, so only the last definition was graded.`,
     );
   }
   if (result !== 'passed') {
     if (inline && !inline.counted) {
       notes.push(
-        `Cell ${inline.index + 1} passes a different value to \`check\`, but the grade is based on \`${answer}\`.`,
+        `The ${all[inline.index].place()} passes a different value to \`check\`, but the grade is based on \`${answer}\`.`,
       );
     }
     // `npm run update` puts a changed stub above the answer as a text cell, which isn't a mistake.
     const isQuotedStub = ({ source }: Cell): boolean => !!last && source.includes('notAttempted(');
     const text = declaring.findLast((cell) => cell.type !== 'code' && !isQuotedStub(cell));
     if (text) {
-      const type = text.type === 'markdown' ? 'Markdown' : 'raw';
       notes.push(
-        `Cell ${text.number} defines \`${answer}\`, but it is a ${type} cell, so it doesn't run. Change it to a code cell.`,
+        `The ${text.place()} defines \`${answer}\`, but only code cells run. Change it to a code cell.`,
       );
     }
   }
@@ -152,11 +156,13 @@ export function explain(
     message,
     ...(counted && { cell: counted.number }),
     ...(notes.length > 0 && { note: notes.join(' ') }),
+    ...(counted && { place: counted.place() }),
   };
 }
 
 interface RunCell extends Cell, Partial<CellOutcome> {
   number: number;
+  place(): string;
 }
 
 /**
@@ -172,11 +178,11 @@ function describeRootCause(cell: RunCell, all: RunCell[]): string {
     length: 40,
     omission: '…',
   });
-  const cause = `Cell ${cell.number}, which begins with ${quote(start)}, ${cell.hasCrashed ? error : `failed with this error: ${quote(error)}`}`;
+  const cause = `The ${cell.place()}, which begins with ${quote(start)}, ${cell.hasCrashed ? error : `failed with this error: ${quote(error)}`}`;
   const name = missingName(error);
   const later = name && all.slice(cell.number).find(({ declared }) => declared?.includes(name));
   if (!later) return cause;
-  return `${cause} The grade runs the cells from top to bottom, so move cell ${later.number}, which defines \`${name}\`, above cell ${cell.number}.`;
+  return `${cause} The grade runs the cells from top to bottom, so move the ${later.place()}, which defines \`${name}\`, above the cell that failed.`;
 }
 
 /**
@@ -202,8 +208,8 @@ function missingName(error: string): string | undefined {
   )?.[0];
 }
 
-function whereNotAttempted({ number, source }: RunCell): string {
+function whereNotAttempted({ place, source }: RunCell): string {
   const lines = withoutComments(source).split('\n');
   const index = lines.findIndex((line) => line.includes('notAttempted('));
-  return index < 0 ? '' : ` The call is in cell ${number}, line ${index + 1}.`;
+  return index < 0 ? '' : ` The call is in line ${index + 1} of the ${place()}.`;
 }
