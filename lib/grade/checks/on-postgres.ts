@@ -1,3 +1,4 @@
+import { asItLooks, findInvisible } from '../../invisible';
 import { createShop, type Shop } from '../../real/importer/shop';
 import type { Database, Row } from '../../real/servers/database';
 import { startPostgres } from '../../real/servers/postgres';
@@ -28,21 +29,29 @@ export async function withPostgres(
   }
 }
 
+/** Adds a note to a failure if the statement has an invisible character inside quotes, where it counts. */
+export function withNoteOnInvisible(verdict: Verdict, sql: string): Verdict {
+  const found = verdict.result === 'failed' && findInvisible(sql, 'SQL');
+  return found ? { ...verdict, message: `${verdict.message} ${found.note}` } : verdict;
+}
+
 /**
  * Creates a check for an answer in SQL, which calls `judge` with the statement and a new shop
  * database.
  */
 export function anSqlStatement(judge: (statement: Statement, shop: Shop) => Promise<Verdict>) {
-  return async (sql: unknown): Promise<Verdict> => {
+  return async (answer: unknown): Promise<Verdict> => {
+    const sql = typeof answer === 'string' ? asItLooks(answer) : answer;
     if (typeof sql !== 'string' || sql.trim() === '') {
       throw new UnreadableAnswer(
         `Your answer is ${quoteValue(sql)}, but it has to be a string that contains an SQL statement.`,
       );
     }
-    return withPostgres(async (postgres) => {
+    const verdict = await withPostgres(async (postgres) => {
       const shop = await createShop(postgres);
       return judge((...values) => run(shop, sql, values), shop).finally(shop.end);
     });
+    return withNoteOnInvisible(verdict, sql);
   };
 }
 

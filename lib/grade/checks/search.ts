@@ -1,5 +1,6 @@
 // Runs the scenarios of a task or a question with `race`, and turns what it finds into a verdict.
 import mapValues from 'lodash/mapValues';
+import { isNoteOnInvisible } from '../../invisible';
 import {
   race,
   RaceError,
@@ -141,7 +142,10 @@ async function search<Shared extends RaceShared>(
   const effect = counterexample
     ? (describeEnd(counterexample.failure) ?? problem)
     : `Your function still hadn't finished after ${words(run.steps.length)} steps, so the check stopped the run. ${scenario.adviceIfEndless ?? 'Look for a loop that repeats without making progress.'}`;
-  const message = [cause, scenario.setting, effect].filter(Boolean).join(' ');
+  // If a script can't be compiled, everything else that went wrong is only a consequence.
+  const message =
+    result.warnings.find(isNoteOnInvisible) ??
+    [cause, scenario.setting, effect].filter(Boolean).join(' ');
   return { result, failure: failed(message, drawFailedRun(run, scenario.prepareDrawing)) };
 }
 

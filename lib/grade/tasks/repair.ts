@@ -6,7 +6,7 @@ import { createShop } from '../../real/importer/shop';
 import type { Queries, Row } from '../../real/servers/database';
 import { dataTable } from '../../show/data-table';
 import { mention } from '../checks/message';
-import { withPostgres } from '../checks/on-postgres';
+import { withNoteOnInvisible, withPostgres } from '../checks/on-postgres';
 import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/question';
 import { readSql, runSql, type SqlAnswer, valueIn, withConnection } from './sql-answer';
 import { task } from './task';
@@ -92,7 +92,7 @@ async function judgeQuery(connection: Queries, answer: SqlAnswer): Promise<Verdi
     await connection.query(MATCH_HISTORY);
     const found = (await runSql(connection, answer, [])).map(storeIn);
     const failure = firstMistake(sortBy(history, 'entry'), found);
-    if (failure) return failure;
+    if (failure) return withNoteOnInvisible(failure, answer.sql);
   }
   return passed(
     `In two histories of ${CHANGES.size} stores each, your query returned exactly the stores that \`scripts\` changed last, and left out those that have been changed again since.`,

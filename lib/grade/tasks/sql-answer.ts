@@ -1,4 +1,5 @@
 // Reads and runs a task's answer that is one SQL statement in a string.
+import { asItLooks } from '../../invisible';
 import type { Database, Queries, Row } from '../../real/servers/database';
 import { quote, quoteValue } from '../checks/message';
 import { UnreadableAnswer, type Verdict } from '../checks/question';
@@ -16,12 +17,14 @@ const TIMEOUT_SECONDS = 3;
 const QUERY_CANCELED = '57014';
 
 /**
- * Returns the answer if it is one statement that PostgreSQL can be given. This needs no server.
+ * Returns the answer if it is one statement that PostgreSQL can be given, without the
+ * invisible characters that pasting may have brought. This needs no server.
  *
  * @param parameters what each parameter stands for, such as `the token`
  * @throws an `UnreadableAnswer` that says what is wrong with any other answer
  */
-export function readSql(sql: unknown, parameters: string[]): SqlAnswer {
+export function readSql(answer: unknown, parameters: string[]): SqlAnswer {
+  const sql = typeof answer === 'string' ? asItLooks(answer) : answer;
   const code = typeof sql === 'string' ? sql.replace(COMMENT_OR_QUOTED, ' ') : '';
   const statements = code.split(';').filter((part) => part.trim() !== '');
   if (typeof sql !== 'string' || statements.length === 0) {

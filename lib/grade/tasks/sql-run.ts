@@ -3,7 +3,7 @@ import isEqual from 'lodash/isEqual';
 import type { Database, Queries, Row } from '../../real/servers/database';
 import { timeline } from '../../show/timeline';
 import type { TraceRow } from '../../sim/trace';
-import { withPostgres } from '../checks/on-postgres';
+import { withNoteOnInvisible, withPostgres } from '../checks/on-postgres';
 import { failed, passed, type Verdict } from '../checks/question';
 import { noteOnOmission, readSql, runSql, type SqlAnswer, withConnection } from './sql-answer';
 import { overlap, simulateOverlap } from './sql-overlap';
@@ -151,7 +151,8 @@ export async function judgeSql(task: SqlTask, sql: unknown): Promise<Verdict> {
           if (!(error instanceof RunFailed)) throw error;
           const circumstance = run.hasOverlap ? SNAPSHOT + note : run.circumstance;
           const cause = circumstance ? ` ${circumstance}` : noteOnOmission(answer);
-          return failed(error.message + cause, timeline({ rows: run.rows }));
+          const failure = failed(error.message + cause, timeline({ rows: run.rows }));
+          return withNoteOnInvisible(failure, answer.sql);
         }
       }
       return passed(

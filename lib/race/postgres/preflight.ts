@@ -1,4 +1,5 @@
 // The checks that come before the first reset. None of them changes the user's data.
+import { findInvisible } from '../../invisible';
 import { RaceError } from '../core/errors';
 import { START_MS } from '../core/globals';
 import type { Scheduler } from '../core/resource';
@@ -73,7 +74,10 @@ export function rehearseScripts(
       if (leavesTransactionOpen) {
         throw new RaceError(`${name} leaves a transaction open. End it with COMMIT.`);
       }
-      if (!isParsed) throw new RaceError(`${name} fails: ${syntaxErrorOf(text)}`);
+      if (!isParsed) {
+        const note = findInvisible(text, 'SQL')?.note;
+        throw new RaceError(`${name} fails: ${syntaxErrorOf(text)}${note ? `. ${note}` : ''}`);
+      }
       for (const statement of statements) {
         await checker.refuseUnsupported({ text: statement.text });
         const effects = effectsOfRunning(statement);

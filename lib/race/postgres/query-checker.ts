@@ -1,4 +1,5 @@
 import type { QueryConfig } from 'pg';
+import { annotateSqlError } from '../../invisible';
 import { shorten } from '../core/format';
 import type { Scheduler } from '../core/resource';
 import { DateWordFinder } from './date-words';
@@ -97,6 +98,12 @@ export class QueryChecker {
       `The server ran a query that race can't parse (${syntaxErrorOf(text)}), so race can't tell ` +
         'what the query reads and writes.',
     );
+  }
+
+  /** Names an invisible character in the query's error, and in a warning, because the client may catch the error. */
+  checkRejected({ text }: QueryConfig, error: unknown): void {
+    const found = annotateSqlError(error, text);
+    if (found && !found.isQuoted) this.scheduler.warn(found.note);
   }
 
   async #findDateWord({ text, values }: QueryConfig): Promise<string | undefined> {

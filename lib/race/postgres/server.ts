@@ -1,4 +1,5 @@
 import type { QueryConfig } from 'pg';
+import { annotateSqlError } from '../../invisible';
 import { RaceError } from '../core/errors';
 import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';
@@ -124,7 +125,7 @@ export class PostgresServer {
     await Promise.all([...this.#links].map((link) => this.#release(link)));
     if (this.#observer.status !== 'I') await this.#observer.discard();
     for (const { name, text } of this.#scripts()) {
-      await explain(name, this.#observer.rows(await this.#prepare(this.#observer, { text })));
+      await explain(name, this.#observer.rows(await this.#prepare(this.#observer, { text })), text);
     }
     if (!this.#hasBeenReset) await this.#readStoredCode();
     this.#hasBeenReset = true;
@@ -307,6 +308,7 @@ export class PostgresServer {
     await this.#monitor.step(() =>
       this.#monitor.start(session, prepared, (reply) => {
         if ('value' in reply) this.#checker.checkAccepted(query);
+        else this.#checker.checkRejected(query, reply.error);
         this.#contents.observe(query.text, this.effectsOf(query.text), reply);
         answer(link.isClosed ? { error: new ConnectionLost() } : reply);
       }),
@@ -403,10 +405,11 @@ function warnOfRealClock(storedCode: StoredCode, scheduler: Scheduler): void {
   );
 }
 
-async function explain(what: string, work: Promise<unknown>): Promise<void> {
+async function explain(what: string, work: Promise<unknown>, text?: string): Promise<void> {
   try {
     await work;
   } catch (cause) {
+    annotateSqlError(cause, text);
     throw new RaceError(`${what} fails: ${(cause as Error).message}`, { cause });
   }
 }

@@ -1,5 +1,6 @@
 // Decides what the server is sent for each command of a client, and reads the client's reply from
 // the server's. Along the way it notes which keys and scripts belong to the current run.
+import { annotateLuaError } from '../../invisible';
 import type { Reply, Scheduler } from '../core/resource';
 import { type Argument, Catalogue, isScript, type RawCommand, sha1 } from './commands';
 import { findExisting, parkKeys } from './keys';
@@ -68,8 +69,10 @@ export class Translator {
     const facts = await this.#catalogue.factsOf(command);
     if (!facts) return unchanged(command);
     const { name, args } = command;
-    if (isScript(command)) return this.#translateScript(command);
-    if (name === 'SCRIPT') return this.#translateCacheCommand(command);
+    if (isScript(command))
+      return this.#namingInvisible(command, await this.#translateScript(command));
+    if (name === 'SCRIPT')
+      return this.#namingInvisible(command, await this.#translateCacheCommand(command));
     if (!facts.flags.includes('write') && !DEPENDS_ON_TIME.includes(name))
       return unchanged(command);
 
@@ -91,6 +94,19 @@ export class Translator {
           'which race does not simulate. Make sure that no client bases a decision on them.',
       );
     }
+  }
+
+  /** Names an invisible character in the script's error, and in a warning, because the client may catch the error. */
+  #namingInvisible({ name, args }: RawCommand, { commands, read }: Translation): Translation {
+    return {
+      commands,
+      read: (replies) => {
+        const reply = read(replies);
+        const found = annotateLuaError(reply, name, args);
+        if (found && !found.isQuoted) this.scheduler.warn(found.note);
+        return reply;
+      },
+    };
   }
 
   async #translateScript(command: RawCommand): Promise<Translation> {

@@ -51,6 +51,23 @@ test('a worker that never finds its job gets a warning, and fails once it does',
   assert.equal((await search('<=', false)).violations, 1);
 });
 
+test('a non-breaking space is named, even if the client catches the error', async () => {
+  const sql = 'SELECT\u00a01';
+  const search = (A: (handles: Handles) => unknown, reset = RESET) =>
+    race({ shared: { db: onPostgres(server.url, reset) }, clients: { A, B: A } });
+  const named = /a non-breaking space.*`SELECT<U\+00A0>1`/;
+  assert.match(`${await search(({ db }) => db.query(sql))}`, named);
+  assert.match(`${await search(({ db }) => db.query(sql).catch(({ code }) => code))}`, named);
+  await assert.rejects(
+    search(({ db }) => db.query(read(1)), sql),
+    named,
+  );
+  await assert.rejects(
+    search(({ db }) => db.query(read(1)), 'SELECT n\u00a0FROM t'),
+    /U\+00A0/,
+  );
+});
+
 test('any write or advisory lock counts as a change', async () => {
   const queries = [
     write(1, 'n'),

@@ -36,6 +36,17 @@ test('GET, then SET loses an update in 4 of 6 orderings, and the database is lef
   assert.equal(await server.send('DBSIZE'), 0);
 });
 
+test('a non-breaking space in a script is named, with and without race', async () => {
+  const script = 'return\u00a01';
+  const named = /a non-breaking space.*`return<U\+00A0>1`/;
+  await assert.rejects(server.send('eval', script, 0), named);
+  await assert.rejects(server.send('SCRIPT', 'LOAD', script), named);
+  assert.equal(await server.send('EVAL', "return 'a\u00a0b'", 0), 'a\u00a0b');
+  assert.match(`${await race(twice(({ redis }) => redis.eval(script, 0)))}`, named);
+  const caught = twice(({ redis }) => redis.script('LOAD', script).catch(() => null));
+  assert.match(`${await race(caught)}`, named);
+});
+
 test('a transaction is one step, and the commands of a connection keep their order', async () => {
   const clients: [(handles: Handles) => unknown, number][] = [
     [({ redis }) => redis.multi().incr('a').incr('b').exec(), 2],

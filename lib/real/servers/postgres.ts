@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import type { ClientBase } from 'pg';
+import { annotateSqlError } from '../../invisible';
 import type { Database, Queries } from './database';
 import { requireProgram } from './programs';
 import { isClosedToPostgres } from './postgres-user';
@@ -68,8 +69,11 @@ export function openDatabase(url: string, server?: Server): Database {
   };
   const queriesOn = (client: Pick<ClientBase, 'query'>): Queries => ({
     async query(sql, values) {
-      const results = [await client.query(sql, values as unknown[]).catch(explain)].flat();
-      return results.at(-1)!.rows;
+      const results = await client.query(sql, values as unknown[]).catch((error: unknown) => {
+        annotateSqlError(error, sql);
+        return explain(error);
+      });
+      return [results].flat().at(-1)!.rows;
     },
   });
   return {

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { unlink } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { annotateLuaError } from '../../invisible';
 import { requireProgram } from './programs';
 import { startProxy } from './proxy';
 import { createPrivateDirectory, freePort, startServer } from './server';
@@ -102,6 +103,7 @@ async function launchRedis(name: string, env: Record<string, string> = {}): Prom
       try {
         return await client.call(command, ...values);
       } catch (error) {
+        annotateLuaError(error, command, values);
         const isRefusal = (error as Error).name === 'ReplyError';
         throw isRefusal ? error : await server.explain(error);
       }

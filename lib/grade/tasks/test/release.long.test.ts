@@ -191,6 +191,23 @@ testAnswers(
       withScript(SCRIPT.replace('end', '')),
       /threw.*'end' expected/,
     ],
+    'a non-breaking space in the script': [
+      withScript(SCRIPT.replace('if ', 'if\u00a0')),
+      /^The Lua script contains a non-breaking space.*`if<U\+00A0>redis/,
+    ],
+    'a zero-width space in a script whose error is caught': [
+      (redis, ...args) => {
+        redis.defineCommand('unlock', { numberOfKeys: 1, lua: `${SCRIPT}\u200b` });
+        return Object(redis)
+          .unlock(...args)
+          .then(Boolean, () => false);
+      },
+      /^The Lua script contains an invisible character.*`return 0<U\+200B>`/,
+    ],
+    "a zero-width space in a command's name": [
+      withScript(SCRIPT.replace('get', 'get\u200b')),
+      /threw.*'get<U\+200B>'/,
+    ],
     'forgetting to await the script': [
       async (redis, key, value) => (redis.eval(SCRIPT, 1, key, value) as unknown) === 1,
       /^There is no `await` before your call to `eval`/,

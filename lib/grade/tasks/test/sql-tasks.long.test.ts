@@ -35,6 +35,32 @@ function testAnswers(): void {
     assert.match(misspelt.verdict.message, /column "balanse" does not exist/);
   });
 
+  test('pasted spaces and invisible characters are accepted outside quotes', async () => {
+    for (const { check, right } of Object.values(SQL_TASKS))
+      await assertVerdict(check, `\ufeff${right[0].replaceAll(' ', '\u00a0\u200b')}\u2028`);
+  });
+
+  test('an invisible character inside quotes is named', async () => {
+    const { repair, unlock } = SQL_TASKS;
+    const query = repair.right[0].replace('scripts', 'scripts\u200b');
+    await assertVerdict(repair.check, query, /didn't return store 17.*'scripts<U\+200B>'/);
+    const { verdict } = await checkUnlock(unlock.right[0].replace('-inf', '\u00a0-inf'));
+    assert.equal(verdict.message.match(/a non-breaking space/g)?.length, 1, verdict.message);
+  });
+
+  test("the error of a lesson's own query names a non-breaking space", async () => {
+    const db = await servers.startPostgres();
+    await assert.rejects(db.query('SELECT\u00a01'), {
+      code: '42601',
+      message: /^syntax error.*a non-breaking space.*`SELECT<U\+00A0>1`/,
+    });
+    await assert.rejects(db.query('SELECT\u00a01'), ({ stack }: Error) =>
+      stack!.includes('U+00A0'),
+    );
+    await assert.rejects(db.query('SELECT nothing -- a\u00a0b'), { message: /exist$/ });
+    assert.deepEqual(await db.query(`SELECT 'a\u00a0b' AS text`), [{ text: 'a\u00a0b' }]);
+  });
+
   test('a result without stores is explained', async () => {
     const columns = await checkStoresToRepair('SELECT entry, file FROM catalogue_history');
     assert.match(columns.verdict.message, /no column named `store_id`/);

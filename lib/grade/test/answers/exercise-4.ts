@@ -61,6 +61,7 @@ export const exercise4: Record<string, Answers> = {
   },
   '4.2': {
     right: [
+      "const closeStore = '\ufeffUPDATE\u00a0price_list SET fence\u202f= $1, file = NULL\u200b WHERE store = 17 AND fence <= $1';",
       "const closeStore = 'update PRICE_LIST set fence = $1, file = null where store = 17 and fence <= $1; -- done';",
       `const closeStore = \`UPDATE price_list SET fence = greatest(fence, $1),
          file = CASE WHEN fence > $1 THEN file END WHERE store = 17\`;`,
@@ -69,13 +70,13 @@ export const exercise4: Record<string, Answers> = {
       [
         UPSERT,
         'DELETE FROM price_list WHERE store = 17 AND fence <= $1',
-        'After an import with token 1, store 17 is open, but it should be closed',
+        'An import with a lower token than yours must not reopen the store. In this run, your token is 2. After an import with token 1, store 17 is open, but it should be closed',
       ],
       ['fence = $1, ', '', 'store 17 is open, but it should be closed'],
       [
         'fence <= $1',
         'fence < $1',
-        'After your statement, store 17 is open, but it should be closed',
+        'unless a higher token has written to it. In this run, your token is 2. After your statement, store 17 is open, but it should be closed',
       ],
       [
         'WHERE p.fence <= $1',
@@ -97,6 +98,11 @@ export const exercise4: Record<string, Answers> = {
       ['fence = $1', 'fence = 1000000', 'store 17 is closed'],
       ['NULL WHERE p.fence <= $1', 'CASE WHEN p.fence > $1 THEN p.file END', 'has the wrong file'],
       ['file = NULL', "file = ''", 'store 17 is open, but it should be closed'],
+      [
+        'file = NULL',
+        "file = nullif('\u200b', '')",
+        'an invisible character, shown here as <U+200B>',
+      ],
       ['SET', 'SETS', 'syntax error at or near'],
     ],
   },

@@ -1,5 +1,6 @@
 // Replaces `real/servers/postgres.ts` on a page. It uses PGlite, which is PostgreSQL compiled to
 // WebAssembly. PGlite has one database and one connection, so each of our databases is a schema.
+import { annotateSqlError } from '../../../invisible';
 import type { Database, Row } from '../../../real/servers/database';
 import type { PGlite } from '@electric-sql/pglite';
 import type { WorkerMessage } from '../worker/messages';
@@ -57,6 +58,7 @@ async function queryAs(login: Login, sql: string, values: readonly unknown[]): P
     // Without a rollback, every later query on the shared connection would be inside this
     // transaction.
     await pg.exec('ROLLBACK');
+    annotateSqlError(error, sql);
     throw error;
   }
 }
