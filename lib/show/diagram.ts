@@ -29,11 +29,10 @@ export interface Diagram {
   outages: Span[];
   /** The names of the stored values, each of which gets a column. */
   columns: string[];
-  /**
-   * The time to show beside each row. It is the expiry time if a lease expires during the row, and
-   * undefined if it would repeat the time of the row above.
-   */
+  /** The time at which each row begins, or undefined if it would repeat that of the row above. */
   times: (number | undefined)[];
+  /** The time at which a lease expires after a row has begun, for each row in which one does. */
+  expiries: (number | undefined)[];
 }
 
 /** A part of a lane, from one row to another. */
@@ -58,7 +57,7 @@ export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture)
   const resources = [...servers, ...rows.flatMap(({ to }) => to || [])];
   const actors = rows.map(({ who }) => who).filter((who) => who && who !== 'All');
   const senders = actors.filter((name) => !resources.includes(name)).sort();
-  const lock = resources.filter((name) => name === 'lock');
+  const lock = rows.some(alsoReleases) ? ['lock'] : resources.filter((name) => name === 'lock');
   const leaseLanes = rows.flatMap(({ leases = [] }) => leases.map(({ lane }) => lane));
   const lanes = [...new Set([...given, ...lock, ...senders, ...resources, ...leaseLanes])];
   const clients = lanes.filter(
@@ -66,9 +65,6 @@ export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture)
       senders.includes(name) || !['lock', 'storage', ...resources, ...leaseLanes].includes(name),
   );
   const { leases, lost } = leasesOf(rows);
-  const times = rows.map(
-    ({ atMs }, row) => leases.findLast(({ to }) => to === row)?.expiredMs ?? atMs,
-  );
   return {
     rows,
     lanes,
@@ -80,7 +76,11 @@ export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture)
     ],
     outages: outagesOf(rows),
     columns: [...new Set(rows.flatMap(({ storage = {} }) => Object.keys(storage)))],
-    times: times.map((ms, row) => (ms === times[row - 1] ? undefined : ms)),
+    times: rows.map(({ atMs }, row) => (atMs === rows[row - 1]?.atMs ? undefined : atMs)),
+    expiries: rows.map(
+      ({ atMs }, row) =>
+        leases.findLast(({ to, expiredMs = atMs }) => to === row && expiredMs > atMs)?.expiredMs,
+    ),
   };
 }
 
@@ -89,6 +89,10 @@ export const isViolation = ({ lost, violation }: TraceRow): boolean => Boolean(l
 
 /** Returns whether a row is an event, such as a crash, instead of a request. */
 export const isEvent = (row: TraceRow): boolean => Boolean(row.isEvent || row.fault === 'crash');
+
+/** Returns whether a client releases its lease as part of another step, such as a rejected write. */
+export const alsoReleases = ({ lease, to, atMs }: TraceRow): boolean =>
+  lease !== undefined && to !== 'lock' && lease.expiresAtMs <= atMs;
 
 /** Returns the sentence for a row in which a server loses a lease, or an empty string. */
 export function lossNotice({ losesLeaseOf }: TraceRow): string {

@@ -4,6 +4,7 @@ import sumBy from 'lodash/sumBy';
 import { seconds } from '../sim/narrate';
 import type { TraceRow } from '../sim/trace';
 import {
+  alsoReleases,
   type Diagram,
   diagramOf,
   heading,
@@ -114,8 +115,6 @@ function rowCells(diagram: Diagram, index: number, lanes: Lanes, look: Layout): 
   const row = diagram.rows[index];
   const cell = (name: string, align: string, style: string, html: string): string =>
     `<td class="${name}" align="${align}" style="padding:${(look.row - LINE_HEIGHT) / 2}px 3px;border:0;line-height:${LINE_HEIGHT}px;vertical-align:top;text-align:${align};${style}">${html}</td>`;
-  const ms = diagram.times[index];
-  const time = ms === undefined ? '' : quiet(keepUnits(seconds(ms)));
   const { width } = lanes;
   const stretch = 'position:absolute;top:0;left:0;height:100%';
   const slice = picture(
@@ -128,7 +127,7 @@ function rowCells(diagram: Diagram, index: number, lanes: Lanes, look: Layout): 
   const minWidth = look.room ? `;min-width:${MIN_SENTENCE_EM - 1}em` : '';
   const says = [sentence(row, lanes), look.foldsColumns && newValues(diagram, index)];
   return [
-    look.times ? cell('time', 'right', 'font-size:12px', time) : '',
+    look.times ? cell('time', 'right', 'font-size:12px', timesOf(diagram, index, look)) : '',
     `<td class="lanes" width="${width}" style="position:relative;height:${look.row}px;padding:0;border:0">${slice}</td>`,
     ...(look.foldsColumns ? [] : diagram.columns).map((column) =>
       cell('held', 'center', '', storedValue(diagram, index, column)),
@@ -140,6 +139,20 @@ function rowCells(diagram: Diagram, index: number, lanes: Lanes, look: Layout): 
       says.filter(Boolean).join(' <br>'),
     ),
   ];
+}
+
+/**
+ * Returns the time at which a row begins, and that of an expiry during the row. An expiry is
+ * labelled, because a bare time would look like the time at which the row's step begins.
+ */
+function timesOf({ times, expiries }: Diagram, index: number, { row }: Layout): string {
+  const [startMs, expiryMs] = [times[index], expiries[index]];
+  const start = startMs === undefined ? '' : quiet(keepUnits(seconds(startMs)));
+  if (expiryMs === undefined) return start;
+  const label = `${quiet('expires')} <br>${quiet(`at\u00a0${keepUnits(seconds(expiryMs))}`)}`;
+  // The label's two lines extend into the cell's padding, so that they don't make the row taller.
+  const style = `display:block;margin:${(LINE_HEIGHT - row) / 2}px 0;font-size:11px;line-height:${row / 2 - 2}px;padding:2px 0`;
+  return `${start && `${start} `}<small style="${style}">${label}</small>`;
 }
 
 /**
@@ -161,9 +174,11 @@ function picture(
   return svg(`${box} ${alt ? `role="img" aria-label="${escape(alt)}"` : 'aria-hidden="true"'}`);
 }
 
-function altText({ to, token, late }: TraceRow): string {
+function altText(row: TraceRow): string {
+  const { to, token, late } = row;
   const parts = [
     to && `to ${to}`,
+    alsoReleases(row) && 'to lock',
     token !== undefined && `token ${token}`,
     late && 'sent after the lease had expired',
   ];

@@ -1,7 +1,15 @@
 // Draws the graphical part of a timeline as SVG: lanes, lease bars, arrows and tokens.
 import uniqBy from 'lodash/uniqBy';
 import type { TraceRow } from '../sim/trace';
-import { type Bar, covers, type Diagram, isEvent, isViolation, type Span } from './diagram';
+import {
+  alsoReleases,
+  type Bar,
+  covers,
+  type Diagram,
+  isEvent,
+  isViolation,
+  type Span,
+} from './diagram';
 import { COLOURS, escape } from './shown';
 import { printable } from './text';
 
@@ -96,7 +104,7 @@ export class Lanes {
   /** Returns the SVG elements of one row. */
   slice(row: number): string {
     const { lanes, rows } = this.diagram;
-    const marks = this.marks(rows[row]) + this.violation(rows[row]);
+    const marks = this.release(rows[row]) + this.marks(rows[row]) + this.violation(rows[row]);
     return (
       lanes.map((lane) => this.lane(lane, row)).join('') +
       (rows[row].muted ? `<g opacity="0.35">${marks}</g>` : marks)
@@ -191,6 +199,13 @@ export class Lanes {
     else if (fault === 'reply lost') marks.push(questionMark(end, y, colour));
     else marks.push(dot(end, y, 4.5, colour));
     return marks.join('');
+  }
+
+  /** The arrow to the lock service, for a release that has no row of its own. */
+  private release(row: TraceRow): string {
+    if (!alsoReleases(row)) return '';
+    const { atMs, who, says, lease } = row;
+    return this.marks({ atMs, who, says, to: 'lock', token: lease?.token });
   }
 
   private violation(row: TraceRow): string {

@@ -209,13 +209,15 @@ export class AccountRun {
     this.acceptedTotal += ADDS[name];
     this.included = lastRead.included + name;
     client.done = true;
-    if (lease && this.lock.release(lease).kind === 'released') {
-      this.record?.({
-        ...requestEvent(client, 'release', 'lock'),
-        lease: { ...lease, expiresAtMs: this.clock.nowMs() },
-      });
-    }
+    const released = this.release(client);
+    if (released) this.record?.({ ...requestEvent(client, 'release', 'lock'), ...released });
     return true;
+  }
+
+  /** Releases the client's lease if it is still valid, and returns what the trace says about that. */
+  private release({ lease }: AccountClient): Pick<TraceEvent, 'lease'> | undefined {
+    if (!lease || this.lock.release(lease).kind === 'lost') return undefined;
+    return { lease: { ...lease, expiresAtMs: this.clock.nowMs() } };
   }
 
   private renew(client: AccountClient): boolean {
@@ -252,31 +254,28 @@ export class AccountRun {
     value?: number,
   ): false {
     this.refusals += 1;
+    const released = this.release(client);
     this.record?.({
       ...requestEvent(client, step),
       value,
       refused: true,
       stale: staleValue(client, reply),
+      ...released,
     });
     return this.prepareRetry(client);
   }
 
   /** Abandons the attempt of a client that is in the middle of its job when the ordering ends. */
   private restart(client: AccountClient): void {
-    this.record?.({ who: client.name, step: 'restart' });
+    const released = this.release(client);
+    this.record?.({ who: client.name, step: 'restart', ...released });
     this.prepareRetry(client);
     client.startsOver = false;
   }
 
-  /**
-   * Releases the client's lease and sends it back to its first step. Returns false, for a failed
-   * step.
-   */
+  /** Sends a client whose lease has ended back to its first step. Returns false, for a failed step. */
   private prepareRetry(client: AccountClient): false {
-    if (client.lease) {
-      this.lock.release(client.lease);
-      client.startsOver = true;
-    }
+    if (client.lease) client.startsOver = true;
     client.next = 0;
     return false;
   }

@@ -39,7 +39,10 @@ export function narrate(event: AccountEvent): Sentence {
     case 'pause':
       return { says: who === 'All' ? 'pause' : 'pauses', aside: `for ${seconds(event.pauseMs)}` };
     case 'restart':
-      return { says: 'abandons its attempt,', aside: 'because the ordering has ended' };
+      return {
+        says: lease ? 'abandons its attempt and releases the lock,' : 'abandons its attempt,',
+        aside: 'because the ordering has ended',
+      };
   }
 }
 
@@ -53,13 +56,16 @@ function waiting({ who, heldBy }: TraceEvent): Sentence {
   return { says, aside: until(heldBy) };
 }
 
-function rejection(attempt: string, { stale }: TraceEvent): Sentence {
+function rejection(attempt: string, { stale, lease }: TraceEvent): Sentence {
   const says = `${attempt}: rejected`;
-  if (!stale) return { says };
+  const release = 'so it releases the lock';
+  if (!stale) return lease ? { says: `${says},`, aside: release } : { says };
   const { what, sent, current } = stale;
-  return what === 'token'
-    ? { says, aside: `(token ${sent} is lower than ${current})` }
-    : { says, aside: `(the version has changed from ${sent} to ${current})` };
+  const reason =
+    what === 'token'
+      ? `(token ${sent} is lower than ${current})`
+      : `(the version has changed from ${sent} to ${current})`;
+  return { says, aside: lease ? `${reason}, ${release}` : reason };
 }
 
 function written({ value, overwrote = [] }: TraceEvent): Sentence {

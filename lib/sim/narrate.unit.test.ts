@@ -72,7 +72,11 @@ test('a rejection gives a reason only if the reply shows one', () => {
   });
   for (const reply of [{}, { highestToken: 1, version: 0 }]) {
     const storage = readOnly(reply);
-    assert.equal(firstRejection('AAA', { storage }), 'A tries to write 150: rejected');
+    assert.equal(firstRejection('AAPA', { storage }), 'A tries to write 150: rejected');
+    assert.equal(
+      firstRejection('AAA', { storage }),
+      'A tries to write 150: rejected, so it releases the lock',
+    );
   }
 });
 

@@ -46,7 +46,10 @@ export interface TraceEvent<Resource extends string = string> {
   value?: number;
   /** The stored values after the step, such as `{ balance: 110, highestToken: 2 }`. */
   storage?: Readonly<Record<string, number | string>>;
-  /** The client's lease, if this step acquired, renewed or released it. */
+  /**
+   * The client's lease, if this step acquired, renewed or released it. A client also releases its
+   * lease in a `restart` and in a rejected request. A released lease has `atMs` as its expiry.
+   */
   lease?: Lease;
   /** The lease that the client has to wait for. */
   heldBy?: Pick<Lease, 'holder' | 'expiresAtMs'>;
