@@ -36,6 +36,8 @@ const MIN_SENTENCE_EM = 9;
 const LETTER_EM = 0.56;
 const HEADING_FONT_SIZE = 12;
 const TIME_WIDTH = 48;
+/** A faint line, which separates the columns of values in both themes. */
+const RULE = 'border-left:1px solid rgba(128,128,128,0.3)';
 
 /** A look, together with the decisions that depend on how much room the run needs. */
 interface Layout extends RunLook {
@@ -84,16 +86,20 @@ function layoutOf({ rows, columns }: Diagram, lanes: Lanes, look: RunLook): Layo
   if (!look.room) return { ...look, foldsColumns: false, scrolls: false };
   const { width, fontSize } = look.room;
   const spare = width - lanes.width - (look.times ? TIME_WIDTH : 0) - MIN_SENTENCE_EM * fontSize;
+  const padding = 2 * gutterOf(look) + 2;
   const needed = sumBy(columns, (column) => {
     const words = heading(column).split(' ');
     const values = rows.map(({ storage }) => printable(String(storage?.[column] ?? '')));
     const longest = (texts: string[]): number => Math.max(...texts.map(({ length }) => length));
     return (
-      LETTER_EM * Math.max(longest(words) * HEADING_FONT_SIZE, longest(values) * fontSize) + 10
+      LETTER_EM * Math.max(longest(words) * HEADING_FONT_SIZE, longest(values) * fontSize) + padding
     );
   });
   return { ...look, foldsColumns: needed > spare, scrolls: spare < 0 };
 }
+
+/** Returns the space on each side of a stored value, in px. It shrinks with the lanes' distance. */
+const gutterOf = ({ lane }: RunLook): number => Math.round(lane / 7);
 
 function headCells(diagram: Diagram, lanes: Lanes, look: Layout): string[] {
   const empty = '<td style="padding:0;border:0"></td>';
@@ -105,7 +111,7 @@ function headCells(diagram: Diagram, lanes: Lanes, look: Layout): string[] {
     `<td class="lanes" valign="bottom" style="padding:0;${style}">${names}</td>`,
     ...(look.foldsColumns ? [] : diagram.columns).map((column) => {
       const lines = heading(column).split(' ').map(quiet).join(' <br>');
-      return `<th class="held" width="72" valign="bottom" style="width:auto;padding:0 5px 3px;text-align:center;font-style:italic;${style}">${lines}</th>`;
+      return `<th class="held" width="72" valign="bottom" style="width:auto;padding:0 ${gutterOf(look)}px 3px;text-align:center;font-style:italic;${style}">${lines}</th>`;
     }),
     empty,
   ];
@@ -125,17 +131,19 @@ function rowCells(diagram: Diagram, index: number, lanes: Lanes, look: Layout): 
     stretch,
   );
   const minWidth = look.room ? `;min-width:${MIN_SENTENCE_EM - 1}em` : '';
+  const hasColumns = diagram.columns.length > 0 && !look.foldsColumns;
+  const heldStyle = `padding-left:${gutterOf(look)}px;padding-right:${gutterOf(look)}px;${RULE}`;
   const says = [sentence(row, lanes), look.foldsColumns && newValues(diagram, index)];
   return [
     look.times ? cell('time', 'right', 'font-size:12px', timesOf(diagram, index, look)) : '',
     `<td class="lanes" width="${width}" style="position:relative;height:${look.row}px;padding:0;border:0">${slice}</td>`,
     ...(look.foldsColumns ? [] : diagram.columns).map((column) =>
-      cell('held', 'center', '', storedValue(diagram, index, column)),
+      cell('held', 'center', heldStyle, storedValue(diagram, index, column)),
     ),
     cell(
       'says',
       'left',
-      `padding-left:8px;word-break:break-word${minWidth}`,
+      `padding-left:8px;word-break:break-word${minWidth}${hasColumns ? `;${RULE}` : ''}`,
       says.filter(Boolean).join(' <br>'),
     ),
   ];

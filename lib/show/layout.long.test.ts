@@ -102,10 +102,10 @@ test(
     assert.ok(
       sentences.every(({ top, bottom }, i) => top <= slices[i].top && slices[i].bottom <= bottom),
     );
-    const [first, second] = await boxes('samp');
+    const [first, second] = await boxes('[aria-hidden] samp');
     assert.ok(second.top > first.bottom + 20);
 
-    const names = Array.from({ length: 60 }, (_, i) => `ordering ${i}`);
+    const names = Array.from({ length: 120 }, (_, i) => `ordering ${i}`);
     await page.setContent(`<!doctype html>${tiles({ a: names.map(() => 'lost') }, names).html}`);
     const [{ x, y, width, height }] = await boxes('[title="ordering 25"]');
     for (const offset of [-2, 3]) {
@@ -155,6 +155,18 @@ test(
         .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().width));
       assert.ok(Math.min(...sentences) >= 110, `A sentence has ${Math.min(...sentences)} px.`);
       assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width);
+      const gaps = await page.locator('td.held:visible').evaluateAll((all) =>
+        all.map((cell) => {
+          const [own, next] = [cell, cell.nextElementSibling!].map((each) => {
+            const range = document.createRange();
+            range.selectNodeContents(each);
+            return range.getBoundingClientRect();
+          });
+          return own.width > 0 && next.width > 0 ? next.left - own.right : Infinity;
+        }),
+      );
+      const gap = Math.min(...gaps);
+      assert.ok(gap >= (width > 400 ? 14 : 8), `Two columns are only ${gap} px apart.`);
       const texts = await page.locator('.result').allInnerTexts();
       runs.forEach(({ rows }, i) => {
         const values = rows.flatMap(({ storage = {} }) => Object.values(storage).map(String));
