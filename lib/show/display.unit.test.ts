@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { inspect } from 'node:util';
 import fc from 'fast-check';
-import { scenario } from '../sim/scenarios';
+import { orderings } from '../explore/orderings';
+import { runOrdering } from '../sim/account';
+import { LESSON_STORAGES, outcomeOf, scenario } from '../sim/scenarios';
 import { chart, lineChart, violationChart } from './chart';
 import { dataTable } from './data-table';
 import { diagramOf } from './diagram';
@@ -157,9 +159,33 @@ test("SQL's parameters aren't set as a formula", () => {
 
 test('each dot tells its ordering, and the lost updates come first', () => {
   const { html, text } = tiles({ 'A → B': ['fine', 'lost'] }, ['AB', 'BA']);
-  assert.match(html, /color:#797979.*title="BA"[^>]*>○.*title="AB">·/);
-  assert.equal(text, 'A → B: 1 lost, 0 rejected');
+  assert.match(html, /color:#797979.*title="BA"[^>]*>■.*title="AB">·/);
+  assert.equal(text, '✗ A → B: 1 of 2 loses an update, and 0 have a rejected request.');
   assert.throws(() => tiles({ x: ['fine'] }, []), /1 outcomes for 0 orderings/);
+});
+
+test('without colour, only lost updates are solid, and they form a bar from the left', () => {
+  const all = [...orderings({ A: 3, B: 3, P: 2 })];
+  const drawn = LESSON_STORAGES.map((storage) =>
+    tiles({ [storage]: all.map((each) => outcomeOf(runOrdering(each, { storage }))) }, all),
+  );
+  assert.deepEqual(
+    drawn.map(({ text }) => text),
+    [
+      '✗ No fencing (NONE): 108 of 560 lose an update, and 0 have a rejected request.',
+      '✗ Fenced writes (WRITES_ONLY): 54 of 560 lose an update, and 68 have a rejected request.',
+      '✓ Fenced reads and writes (READS_AND_WRITES): 0 of 560 lose an update, and 178 have a rejected request.',
+    ],
+  );
+  const grids = drawn.map(({ html }) =>
+    html.match(/<samp[^>]*><span title.*?<\/samp>/g)!.map((line) => line.replace(/<[^>]*>/g, '')),
+  );
+  for (const line of grids.flat()) assert.match(line, /^(?=.{40}$)■*▫*·*$/);
+  assert.deepEqual(
+    grids.map((lines) => lines.join('').split('■').length - 1),
+    [108, 54, 0],
+  );
+  assert.match(drawn[2].html, />Fenced reads and writes<.*>READS_AND_WRITES<.*>✓ 0</);
 });
 
 test('a chart prints as a table, also without rows', () => {
