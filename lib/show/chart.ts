@@ -5,6 +5,7 @@ import merge from 'lodash/merge';
 import pick from 'lodash/pick';
 import set from 'lodash/set';
 import { dataTable } from './data-table';
+import { plainNameOf } from './plain-names';
 import { COLOURS, showOnTslab } from './shown';
 import { printable } from './text';
 
@@ -18,6 +19,9 @@ const WIDTH = 540;
 const NARROW = 440;
 const TITLE_LETTER_WIDTH = 9.5;
 const BAR_STEP = 36;
+/** A fencing mode's label has up to three short lines, which leaves room for its bar on a phone. */
+const MODE_BAR_STEP = 52;
+const MODE_LABEL_WIDTH = 145;
 /** If every value is zero, Vega would otherwise put zero in the middle of the axis. */
 const UNIT_SCALE = { scale: { domain: [0, 1] } };
 /** JupyterLab draws a chart as inline SVG, in which this is the theme's text colour. */
@@ -64,7 +68,7 @@ export function chart(rows: readonly object[], title: string, spec: object): obj
 
 /**
  * Draws a red bar for each row, to show how many orderings violate a property. A row's first field is the bar's label,
- * and its second field is the count.
+ * and its second field is the count. If the labels are fencing modes, their plain names are shown too.
  *
  * @example
  * violationChart([{ fencing: 'NONE', 'orderings that lose an update': 108 }], 'Lost updates')
@@ -76,11 +80,12 @@ export function violationChart(rows: readonly object[], title: string): object {
     count: Number(Reflect.get(row, countName)),
   }));
   const isEmpty = values.every(({ count }) => count === 0);
+  const axis = modeAxis(values.map(({ label }) => label));
   return chart(rows, title, {
     data: { values },
-    height: BAR_STEP * rows.length,
+    height: (axis ? MODE_BAR_STEP : BAR_STEP) * rows.length,
     encoding: {
-      y: { field: 'label', sort: null, title: null },
+      y: { field: 'label', sort: null, title: null, ...(axis && { axis }) },
       x: {
         field: 'count',
         type: 'quantitative',
@@ -97,6 +102,19 @@ export function violationChart(rows: readonly object[], title: string): object {
       },
     ],
   });
+}
+
+/** Returns an axis with a plain name above each label, if all the labels are fencing modes. */
+function modeAxis(labels: string[]): object | undefined {
+  const linesByMode: Record<string, string[]> = {};
+  for (const label of labels) {
+    const plainName = plainNameOf(label);
+    if (!plainName) return undefined;
+    linesByMode[label] = [...wrap(plainName, MODE_LABEL_WIDTH), label];
+  }
+  const lines = `${JSON.stringify(linesByMode)}[datum.value]`;
+  // Vega centres a label's first line on the bar, so each further line moves it up by half a line.
+  return { labelExpr: lines, labelOffset: { expr: `-7 * (length(${lines}) - 1)` } };
 }
 
 /**

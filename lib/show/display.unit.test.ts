@@ -334,3 +334,21 @@ test("a timeline's text stays aligned when some times are longer than others", (
     '10.001 s  A waits',
   ]);
 });
+
+test('a bar whose label is a fencing mode also has its plain name', async () => {
+  const labelsOf = async (...labels: string[]): Promise<string[]> => {
+    const rows = labels.map((label) => ({ label, lost: 1 }));
+    const shown: any = violationChart(rows, 'Losses');
+    const svg: string = (await shown[Symbol.for('Jupyter.display')]())['image/svg+xml'];
+    return [...svg.matchAll(/>((?:[A-Z]|and )[^<]*)</g)].map(([, text]) => text);
+  };
+  assert.deepEqual(await labelsOf('NONE', 'READS_AND_WRITES'), [
+    'No fencing',
+    'NONE',
+    'Fenced reads',
+    'and writes',
+    'READS_AND_WRITES',
+    'Losses',
+  ]);
+  assert.deepEqual(await labelsOf('NONE', 'SOME'), ['NONE', 'SOME', 'Losses']);
+});

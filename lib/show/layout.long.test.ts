@@ -176,5 +176,13 @@ test(
         );
       });
     }
+
+    // A page has its own font for a fold, which would make the counts of one grid differ in size.
+    const grid = tiles({ a: ['lost', 'fine'] }, ['AB', 'BA']).html;
+    await page.setContent(`<!doctype html><style>${css.join('')}</style><div class="cell">${grid}`);
+    const [folded, plain] = await page
+      .getByText(/loses an update|have a rejected request/)
+      .evaluateAll((all) => all.map((each) => getComputedStyle(each).fontSize));
+    assert.equal(folded, plain);
   },
 );

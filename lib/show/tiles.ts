@@ -3,8 +3,8 @@ import countBy from 'lodash/countBy';
 import range from 'lodash/range';
 import sortBy from 'lodash/sortBy';
 import type { RunOutcome } from '../sim/scenarios';
-import type { Fencing } from '../sim/storage';
 import { INK } from './chart';
+import { plainNameOf } from './plain-names';
 import { alarming, bold, COLOURS, escape, quiet, Shown, stack } from './shown';
 import { printable } from './text';
 
@@ -23,14 +23,6 @@ const SYMBOLS: Record<RunOutcome, { symbol: string; means: string }> = {
   fine: { symbol: '·', means: 'neither happens' },
 };
 
-/** A grid whose title is a fencing mode also gets that mode's plain name. */
-const PLAIN_NAMES: Record<Fencing, string> = {
-  NONE: 'No fencing',
-  WRITES_ONLY: 'Fenced writes',
-  READS_AND_WRITES: 'Fenced reads and writes',
-  VERSION: 'Version numbers',
-};
-
 /**
  * The outcomes' colours, for use in a chart: `color: { field: 'outcome', scale: OUTCOME_SCALE }`.
  */
@@ -45,7 +37,7 @@ export const OUTCOME_SCALE: { domain: string[]; range: string[] } = {
  * are on the left, so that they can be compared like the bars of a chart.
  *
  * @param panels the outcomes for each grid, by its title. Every list of outcomes is in the
- *   order of `orderings`.
+ *   order of `orderings`. A title that is a fencing mode is shown with the mode's plain name.
  * @param orderings the orderings themselves, which become the symbols' tooltips.
  */
 export function tiles(
@@ -78,7 +70,7 @@ function panel(
     );
   }
   const { lost = 0, refused = 0 } = countBy(outcomes);
-  const plainName = Object.hasOwn(PLAIN_NAMES, name) ? PLAIN_NAMES[name as Fencing] : undefined;
+  const plainName = plainNameOf(name);
   const losses = `of ${outcomes.length} ${lost === 1 ? 'loses' : 'lose'} an update`;
   const mark = lost > 0 ? '✗' : '✓';
   const retries = `${refused} ${refused === 1 ? 'has' : 'have'} a rejected request`;
@@ -134,5 +126,5 @@ function symbolOf(outcome: RunOutcome, ordering?: string): string {
  * Lists the orderings for readers who can't see a tooltip, because they use a phone or a keyboard.
  */
 function listOf(label: string, orderings: readonly string[]): string {
-  return `<details style="margin:0;border:0"><summary style="padding:0;list-style-type:none;cursor:pointer;text-decoration:underline">${label}</summary><p style="margin:0;font-size:12px"><samp>${escape(orderings.join(' '))}</samp></p></details>`;
+  return `<details style="margin:0;border:0;font-size:13px;line-height:18px"><summary style="color:inherit;padding:0;list-style-type:none;cursor:pointer;text-decoration:underline">${label}</summary><p style="margin:0;font-size:12px"><samp>${escape(orderings.join(' '))}</samp></p></details>`;
 }
