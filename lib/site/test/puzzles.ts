@@ -80,4 +80,8 @@ export async function winPuzzleIn(frame: Locator): Promise<void> {
   assert.ok(await board.locator('#undo').isDisabled());
   await clickThrough(board, gamesOf(graph).find(({ isWon }) => isWon)!.ordering);
   await board.getByText('You won in').waitFor();
+  const hidden = await board
+    .locator('.so-far')
+    .evaluate((each) => each.scrollHeight - each.clientHeight);
+  assert.equal(hidden, 0, `After the win, ${hidden} px of the run are out of sight.`);
 }

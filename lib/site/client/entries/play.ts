@@ -106,6 +106,7 @@ function positionAfter(action: string, { level, ordering }: Board): Partial<Boar
 
 function fitInto({ style }: HTMLElement): void {
   document.body.className = 'framed';
+  sheet.classList.toggle('has-model', Boolean(model));
   new ResizeObserver(() => (style.height = `${document.body.offsetHeight}px`)).observe(
     document.body,
   );
