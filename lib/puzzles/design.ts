@@ -80,8 +80,7 @@ export function validFunction<Args extends unknown[], Result>(
   }
   const onlyArguments = 'Its result may depend only on its arguments.';
   // Calling the function can't reveal a result that varies only rarely.
-  const code = String(design).replace(/\/\/.*|\/\*[^]*?\*\//g, '');
-  const [varying] = /Math\.random|Date\.now|new Date|performance\.now/.exec(code) ?? [];
+  const [varying] = /Math\.random|Date\.now|new Date|performance\.now/.exec(sourceOf(design)) ?? [];
   if (varying) throw new MalformedDesign(`\`${name}\` uses \`${varying}\`. ${onlyArguments}`);
 
   const callOf = (args: Args): string => `\`${name}(${args.map(codeOf).join(', ')})\``;
@@ -122,6 +121,20 @@ export function validFunction<Args extends unknown[], Result>(
     return earlier.get(key)!;
   };
 }
+
+/**
+ * Returns whether a function has this body, apart from comments, layout, the kind of quotes and the
+ * word `return`. The body is given as text, because the pages' bundler rewrites a puzzle's own code.
+ */
+export function hasBody(design: (...args: never[]) => unknown, body: string): boolean {
+  const bare = (code: string): string =>
+    code.replace(/\breturn\b|[\s{};]/g, '').replaceAll('"', "'");
+  const withoutParameters = sourceOf(design).replace(/^[^]*?(\)\s*=>|\)|=>)/, '');
+  return bare(withoutParameters) === bare(body);
+}
+
+/** Returns a function's code without its comments. */
+const sourceOf = (design: unknown): string => String(design).replace(/\/\/.*|\/\*[^]*?\*\//g, '');
 
 function codeOf(value: unknown): string {
   if (typeof value === 'string') return `'${value}'`;

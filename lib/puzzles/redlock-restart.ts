@@ -1,7 +1,7 @@
 // Lesson 10's puzzle: the one node that both clients can reach restarts, and forgets its key.
 import { type Briefing, defineWorld, puzzleWorld } from '../explore/puzzle';
 import type { World } from '../explore/world';
-import { validFunction } from './design';
+import { hasBody, validFunction } from './design';
 
 /** A node knows whether it has a key, how long it has been running, and the longest TTL in use. */
 type Design = (hasKey: boolean, uptimeMs: number, ttlMs: number) => unknown;
@@ -42,6 +42,7 @@ export function redlockRestart(grantsVote: Design): World<unknown> {
     {
       validate: (design) => validFunction(design, 'grantsVote'),
       original: (hasKey) => !hasKey,
+      isUnedited: (design) => hasBody(design, '!hasKey'),
       briefing: () => BRIEFING,
       board: fiveNodes,
       larger: [

@@ -16,6 +16,7 @@ type View = 'board' | 'failing run';
 type Failure = Extract<Judgement, { kind: 'fails' }>;
 
 const SHORTENED = 'Your list is long, so the game leaves out repeated steps that change nothing.';
+const NO_DIFFERENCE = 'Your change makes no difference to any ordering of the game.';
 
 /** Returns the verdict on a puzzle's design, and the counts of the world that decided it. */
 export function puzzleVerdict(board: World<unknown>, view: View): [Shown, Exploration] {
@@ -61,18 +62,20 @@ function failureOf(failure: Failure, puzzle: Puzzle, view: View): Shown {
   if (!race) return failing(notCorrect(harmOf(violated[0], puzzle)), ...note, run(violated[0]));
 
   // The original design is the puzzle's unsolved state, so it isn't recorded as a failed attempt.
-  const show = race.isOriginal ? stack : failing;
+  const isOriginal = race.playsLikeOriginal && !puzzle.hasEditedCode;
+  const show = isOriginal ? stack : failing;
+  const effect = race.playsLikeOriginal ? `${NO_DIFFERENCE} ` : '';
   const verdict = (goal: string): Shown =>
-    race.isOriginal
+    isOriginal
       ? headline('○', 'This design has a race.', goal)
-      : headline('✗', 'Your design still has a race.', goal);
+      : headline('✗', 'Your design still has a race.', effect + goal);
   if (view === 'failing run') return show(verdict(''), ...note, run(race.property));
   // Plain text can't be folded, so it leaves the answer out.
   const folded = new Shown(
     `<details><summary>Show a failing ordering</summary>${run(race.property).html}</details>`,
     'To see a failing ordering, replace `findTheRace` with `explore`, and run the cell again.',
   );
-  const lead = race.isOriginal ? 'Your goal is to' : 'To see it, play this design and try to';
+  const lead = isOriginal ? 'Your goal is to' : 'To see the race, play this design and try to';
   const goal = `${lead} ${puzzle.briefing.goal}.`;
   return show(verdict(goal), ...note, playModel(race.graph), folded);
 
@@ -94,12 +97,11 @@ function raceOf(
   { world, result }: Failure,
   violated: PropertyResult[],
   { original }: Puzzle,
-): { graph: object; property: PropertyResult; isOriginal: boolean } | undefined {
+): { graph: object; property: PropertyResult; playsLikeOriginal: boolean } | undefined {
   const [graph, originalGraph] = [moveGraph(world), moveGraph(original)!];
   const property = violated.find(({ name }) => originalGraph.goals.includes(name));
   if (!graph || !property || result.violations === result.orderings) return undefined;
-  // An edit that changes no move can't be told from no edit, so both get the same verdict.
-  return { graph, property, isOriginal: isEqual(graph, originalGraph) };
+  return { graph, property, playsLikeOriginal: isEqual(graph, originalGraph) };
 }
 
 const failing = (...parts: Shown[]): Shown => withVerdict(stack(...parts), 'failed');

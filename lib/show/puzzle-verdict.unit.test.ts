@@ -1,7 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { World } from '../explore/world';
-import { cachedPrice, markedRecord, redisReplicas, stagingArea } from '../puzzles';
+import {
+  awsDns,
+  bookkeeperTakeover,
+  cachedPrice,
+  icebergCommit,
+  markedRecord,
+  redbeatSchedulers,
+  redisReplicas,
+  redlockRestart,
+  slatedbTakeover,
+  stagingArea,
+} from '../puzzles';
 import { explore } from './explore';
 import { findTheRace } from './find-the-race';
 import { recordOf } from './test/record';
@@ -16,8 +27,47 @@ test('the original design shows its goal and a board, and folds a failing orderi
 
 test('an edited design that still has a race says so, and keeps its board', () => {
   const { text, html } = findTheRace(stagingArea((step) => step === 'clear'));
-  assert.match(text, /^✗ Your design still has a race\. To see it, play this design/);
+  assert.match(text, /^✗ Your design still has a race\. To see the race, play this design/);
   assert.match(html, /data-moves/);
+});
+
+test('an edit that plays like the original fails, and says that it changes nothing in the game', () => {
+  for (const edited of [
+    redisReplicas((copies, replicas) => copies >= replicas - 1),
+    redisReplicas((copies) => copies > 0),
+    redlockRestart((hasKey, uptimeMs) => !hasKey && uptimeMs >= 0),
+    stagingArea((step) => ['publish'].includes(step)),
+    awsDns(
+      (plan) => plan > 0,
+      (plan, mine) => plan < mine,
+    ),
+    awsDns(
+      () => true,
+      (plan, mine) => plan <= mine - 1,
+    ),
+    redbeatSchedulers((reply) => (reply === 'granted' || reply === 'error' ? 'run' : 'stand by')),
+    slatedbTakeover((kind, isCopied) => isCopied && ['data', 'fence'].includes(kind)),
+    bookkeeperTakeover(
+      () => false,
+      (misses) => misses === 2,
+    ),
+    icebergCommit((reply, _, commits) => reply === 'ok' && commits.includes('A')),
+  ]) {
+    for (const shown of [findTheRace(edited), explore(edited)]) {
+      assert.match(shown.text, /^✗ Your design still has a race\. Your change makes no difference/);
+      assert.deepEqual(recordOf(shown, []), { result: 'failed', code: [] });
+    }
+  }
+});
+
+test("a comment or another layout doesn't count as an edit", () => {
+  function hasEnoughCopies(copies: number /* (from WAIT) */): boolean {
+    // Would copies >= 2 be enough?
+    return copies >= 1;
+  }
+  for (const design of [hasEnoughCopies, new Function('return copies=>copies>=1')()]) {
+    assert.match(findTheRace(redisReplicas(design)).text, /^○ This design has a race\. Your goal/);
+  }
 });
 
 test('explore draws the race instead of a board', () => {

@@ -1,7 +1,7 @@
 // Lesson 16's AWS puzzle: independent workers apply numbered plans to one DNS record.
 import { type Briefing, defineWorld, puzzleWorld } from '../../explore/puzzle';
 import type { World } from '../../explore/world';
-import { validFunction } from '../design';
+import { hasBody, validFunction } from '../design';
 
 interface Design {
   acceptsPlan: (plan: number, active: number) => unknown;
@@ -49,6 +49,8 @@ export function awsDns(
         deletesPlan: validFunction(design.deletesPlan, 'deletesPlan'),
       }),
       original: { acceptsPlan: () => true, deletesPlan: (plan, mine) => plan < mine },
+      isUnedited: (design) =>
+        hasBody(design.acceptsPlan, 'true') && hasBody(design.deletesPlan, 'plan < mine'),
       briefing: () => BRIEFING,
       board: (design) => record(design, 0, { A: 1, B: 2 }),
       larger: [

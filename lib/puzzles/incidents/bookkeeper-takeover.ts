@@ -2,7 +2,7 @@
 // belongs to it.
 import { type Briefing, defineWorld, puzzleWorld } from '../../explore/puzzle';
 import type { World } from '../../explore/world';
-import { validFunction } from '../design';
+import { hasBody, validFunction } from '../design';
 
 interface Design {
   fencesServer: (hasEntry: boolean) => unknown;
@@ -51,6 +51,8 @@ export function bookkeeperTakeover(
         dropsEntry: validFunction(design.dropsEntry, 'dropsEntry'),
       }),
       original: { fencesServer: () => false, dropsEntry: (misses) => misses >= 2 },
+      isUnedited: (design) =>
+        hasBody(design.fencesServer, 'false') && hasBody(design.dropsEntry, 'misses >= 2'),
       briefing: () => BRIEFING,
       board: (design) => recovery(design),
       larger: [{ when: 'server X is dead', world: (design) => recovery(design, 'X') }],

@@ -1,7 +1,7 @@
 // Lesson 16's Iceberg puzzle: writer A decides whether its commit has succeeded.
 import { type Briefing, defineWorld, puzzleWorld } from '../../explore/puzzle';
 import type { World } from '../../explore/world';
-import { validFunction } from '../design';
+import { hasBody, validFunction } from '../design';
 
 type Reply = 'ok' | 'rejected';
 /** A knows its last reply and how often it has sent its commit, and it can read the history. */
@@ -50,6 +50,7 @@ export function icebergCommit(isCommitted: Design): World<unknown> {
     {
       validate: (design) => validFunction(design, 'isCommitted'),
       original: (reply) => reply === 'ok',
+      isUnedited: (design) => hasBody(design, "reply === 'ok'"),
       briefing: () => BRIEFING,
       board: (design) => commit(design, BOARD),
       larger: [

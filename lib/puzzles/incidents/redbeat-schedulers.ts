@@ -1,7 +1,7 @@
 // Lesson 16's RedBeat puzzle: schedulers use a lock in Redis to decide which of them sends the tasks.
 import { type Briefing, defineWorld, puzzleWorld } from '../../explore/puzzle';
 import type { Letters, World } from '../../explore/world';
-import { validFunction } from '../design';
+import { hasBody, validFunction } from '../design';
 
 type Reply = 'granted' | 'busy' | 'error';
 type Design = (reply: Reply) => unknown;
@@ -36,6 +36,8 @@ export function redbeatSchedulers(onReply: Design): World<unknown> {
     {
       validate: (design) => validFunction(design, 'onReply', ['run', 'stand by', 'retry']),
       original: (reply) => (reply === 'busy' ? 'stand by' : 'run'),
+      isUnedited: (design) =>
+        hasBody(design, "if (reply === 'busy') return 'stand by'; return 'run';"),
       briefing: () => BRIEFING,
       board: (design) => schedule(design, { A: 2, B: 2, R: 2 }),
       larger: [

@@ -2,7 +2,7 @@
 // cleans up.
 import { type Briefing, defineWorld, puzzleWorld } from '../../explore/puzzle';
 import type { StepLabel, World } from '../../explore/world';
-import { validFunction } from '../design';
+import { hasBody, validFunction } from '../design';
 
 type Kind = 'data' | 'fence';
 type Design = (kind: Kind, isCopied: boolean, isNewest: boolean) => unknown;
@@ -55,6 +55,7 @@ export function slatedbTakeover(isGarbage: Design): World<unknown> {
     {
       validate: (design) => validFunction(design, 'isGarbage'),
       original: (_, isCopied) => isCopied,
+      isUnedited: (design) => hasBody(design, 'isCopied'),
       briefing: () => BRIEFING,
       board: (design) => takeover(design, ['take over', 'copy'], 1),
       larger: [
