@@ -123,12 +123,13 @@ export function validFunction<Args extends unknown[], Result>(
 }
 
 /**
- * Returns whether a function has this body, apart from comments, layout, the kind of quotes and the
- * word `return`. The body is given as text, because the pages' bundler rewrites a puzzle's own code.
+ * Returns whether a function has this body, apart from comments, layout, parentheses, the kind of
+ * quotes and the word `return`. The body is given as text, because the pages' bundler rewrites a
+ * puzzle's own code.
  */
 export function hasBody(design: (...args: never[]) => unknown, body: string): boolean {
   const bare = (code: string): string =>
-    code.replace(/\breturn\b|[\s{};]/g, '').replaceAll('"', "'");
+    code.replace(/\breturn\b|[\s(){};]/g, '').replace(/["`]/g, "'");
   const withoutParameters = sourceOf(design).replace(/^[^]*?(\)\s*=>|\)|=>)/, '');
   return bare(withoutParameters) === bare(body);
 }
