@@ -160,7 +160,7 @@ async function codeCell(cell: Cell, postgresSize: string): Promise<string> {
   const note =
     needs === 'postgres' ? `The first run downloads PostgreSQL (${postgresSize}).` : hint;
   const controls = `<pre class="error" data-part="error" role="alert"></pre>
-<div class="controls"><button data-part="run">${question ? 'Check' : 'Run'}</button><span class="note" data-part="note">${note}</span>${RESET}</div>${VERSIONS}`;
+<div class="controls"><button data-part="run">${question ? 'Check' : 'Run'}</button><button data-part="stop" hidden>Stop</button><span class="note" data-part="note">${note}</span>${RESET}</div>${VERSIONS}`;
   const code = highlightedHtml(source);
   const output =
     result(saved) + (cell.hidesOutput ? `<template>${await savedOutput(cell)}</template>` : '');
@@ -223,11 +223,13 @@ function kindOf(
   return hasResult || outputs.length > 0 ? 'shows' : 'declares';
 }
 
-function section({ id, needs, question, declares }: Cell, kind: string, content: string): string {
+function section(cell: Cell, kind: string, content: string): string {
+  const { id, needs, question, declares, level } = cell;
   const answers = questions.filter(({ answer }) => declares.includes(answer));
   const data = Object.entries({
     needs,
     question,
+    level: escape(level),
     answers: answers.map((each) => each.id).join(' '),
   })
     .filter(([, value]) => value)

@@ -28,6 +28,8 @@ export interface Cell extends CellFacts {
   foldsSection: boolean;
   /** It is a lesson's task or puzzle, so the explanation in the next cell is covered. */
   coversExplanation: boolean;
+  /** If it is a lesson's puzzle, this is the name of its level in the game. */
+  level?: string;
 }
 
 /** A lesson, an exercise or a solution as a page shows it. */
@@ -89,6 +91,7 @@ export function cellsOf({ cells }: Pick<SavedNotebook, 'cells'>): Cell[] {
     hidesSource: Boolean(Object(cell.metadata?.jupyter).source_hidden),
     foldsSection: Boolean(cell.metadata?.['jp-MarkdownHeadingCollapsed']),
     coversExplanation: types[i] === 'code' && isTaskOrPuzzle(cell),
+    level: Object(cell.metadata?.lease_lab).level?.name,
   }));
 }
 

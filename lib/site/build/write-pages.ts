@@ -22,6 +22,7 @@ export async function writePages(out: OutputDirectory): Promise<void> {
       define: {
         CHECKS_HASH: JSON.stringify(hashOfCode(['grade/checks', 'grade/questions'])),
         TASKS_HASH: JSON.stringify(hashOfCode(['grade/checks', 'grade/tasks'])),
+        PUZZLES_HASH: JSON.stringify(hashOfCode(['explore', 'puzzles'])),
       },
     }),
     writeWorkers(out, pglite),
@@ -87,12 +88,16 @@ function exerciseOf({ name, entry: { number, timeLimitSeconds }, cells }: Notebo
 
 function withTasks({ name, cells }: Notebook): Lesson | [] {
   const code = cells.filter(({ type }) => type === 'code');
-  const tasks = code.flatMap(({ source, needs }, index) =>
-    isTask(source) && needs !== 'server' ? index : [],
+  const tasks = code.flatMap(({ source, level, needs }, index) =>
+    (isTask(source) || level) && needs !== 'server' ? index : [],
   );
   if (tasks.length === 0) return [];
   const used = code.slice(0, tasks.at(-1)! + 1);
-  return { name, tasks, cells: used.map(({ id, source }) => ({ id, source })) };
+  return {
+    name,
+    tasks,
+    cells: used.map(({ id, source, level }) => ({ id, source, isPuzzle: Boolean(level) })),
+  };
 }
 
 /** Indexes the pages with Pagefind, and writes the index and its script to `pagefind/`. */

@@ -11,6 +11,8 @@ export interface CodeCell {
   source: string;
   /** The id of the question that this cell checks. */
   question?: string;
+  /** Whether this cell holds a puzzle's design. */
+  isPuzzle?: boolean;
 }
 
 export interface Exercise {
@@ -22,7 +24,7 @@ export interface Exercise {
   questions: { id: string; title: string; points: number }[];
 }
 
-/** A lesson that has tasks which can be solved on its page. */
+/** A lesson that has tasks which can be solved on its page. A puzzle counts as a task. */
 export interface Lesson {
   name: string;
   /** Its code cells, up to the last of those tasks. */

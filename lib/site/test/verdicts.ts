@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page, Route } from 'playwright-core';
 import { tasksOf } from '../../test/lessons/cells';
 import { code, openFixture } from './fixture';
-import { BASE, button, cellOf, idle, run, type Site, type, withoutTypes } from './site';
+import { BASE, button, cellOf, idle, run, type Site, textOf, type, withoutTypes } from './site';
 
 const LESSON = 'notebooks/03-the-paused-holder';
 const [{ id: TASK, stub: STUB, solved: SOLVED }] = tasksOf(`${LESSON}.ipynb`);
+const REDIS_LESSON = 'notebooks/09-redis-locks';
 const TYPE_ERROR = "const count: number = '';\n";
 
 const resultOf = (cell: Locator): Promise<string | null> => cell.locator('.result').textContent();
@@ -20,15 +21,15 @@ async function answer(cell: Locator, source: string): Promise<string> {
 /** Tests that a verdict belongs to the text above it, and that other cells can't block it. */
 export function testVerdicts(site: Site): void {
   /** Returns what the contents say about the lesson. They are opened in a second tab. */
-  async function progressIn(page: Page): Promise<string> {
+  async function progressIn(page: Page, lesson = LESSON): Promise<string> {
     const contents = await page.context().newPage();
     await page.evaluate(
       (key) => localStorage.setItem(key, '{}'),
-      `lease-lab ${BASE}read:${LESSON}`,
+      `lease-lab ${BASE}read:${lesson}`,
     );
     await contents.goto(site.url('index.html'));
     const text = await contents
-      .locator(`[data-notebook="${LESSON}"] .progress:not(:empty)`)
+      .locator(`[data-notebook="${lesson}"] .progress:not(:empty)`)
       .innerText();
     await contents.close();
     return text;
@@ -58,6 +59,59 @@ export function testVerdicts(site: Site): void {
     await run(task);
     await page.reload();
     assert.match((await resultOf(task))!, /^✗ Not yet.*Hint/);
+  });
+
+  test("a design's ✓ survives a reload, is in the contents, and goes with its text", async () => {
+    const page = await withoutTypes(await site.open(`${REDIS_LESSON}.html`));
+    const puzzle = page.locator('section.puzzle');
+    const explanation = page.locator('section.puzzle ~ .cover > div').first();
+    const source = await textOf(puzzle);
+    assert.match(await answer(puzzle, source.replace('>= 1', '>= replicas')), /^✓ Your design/);
+    await page.reload();
+    assert.match((await resultOf(puzzle))!, /^✓ Your design passes/);
+    assert.ok(await explanation.isVisible());
+    assert.equal(await progressIn(page, REDIS_LESSON), '✓ read, ✓ task solved');
+
+    const wrong = source.replace('>= 1', '>= replicas - 1');
+    assert.match(await answer(puzzle, wrong), /^✗ Your design still has a race/);
+    await page.reload();
+    assert.match((await resultOf(puzzle))!, /^\? Not checked/);
+    assert.ok(await explanation.isHidden());
+    assert.equal(await progressIn(page, REDIS_LESSON), '✓ read');
+    const pasted = source.replace(/redisReplicas\(\w+\)/, 'stagingArea(() => true)');
+    assert.match(await answer(puzzle, pasted), /^✓ Your design/);
+    assert.ok(await explanation.isHidden());
+    assert.equal(await progressIn(page, REDIS_LESSON), '✓ read');
+    const reformatted = source.replace('copies >= 1;', '(\n    copies>=1 // from WAIT\n  )');
+    assert.notEqual(reformatted, source);
+    for (const untouched of [reformatted, source]) {
+      assert.match(await answer(puzzle, untouched), /^○ This design has a race/);
+    }
+  });
+
+  test('Run lets a run that typing has started finish, and Stop leaves no outdated verdict', async () => {
+    const page = await site.open(`${REDIS_LESSON}.html`);
+    // The run waits for TypeScript until this request is answered.
+    const download = new Promise<Route>((resolve) => {
+      void page.context().route('**/type-worker.js', resolve);
+    });
+    const puzzle = page.locator('section.puzzle');
+    const right = (await textOf(puzzle)).replace('>= 1', '>= replicas');
+    await type(puzzle, right);
+    await button(puzzle, 'Stop').waitFor();
+    await puzzle.locator('[data-part=run]').click();
+    await (await download).abort();
+    await idle(puzzle);
+    assert.match((await resultOf(puzzle))!, /^✓ Your design passes/);
+
+    await withoutTypes(page);
+    assert.match(await answer(puzzle, right.replace('>= replicas', '>= 2 - 1')), /^✗/);
+    await type(puzzle, `while (true);\n${right}`);
+    await button(puzzle, 'Stop').press('Enter');
+    await idle(puzzle);
+    assert.match((await resultOf(puzzle))!, /^\? Not checked/);
+    assert.equal(await puzzle.locator('.result.old').count(), 0);
+    assert.equal(await puzzle.locator(':focus').innerText(), 'Run');
   });
 
   test("a review's failing run stays visible while the reader repairs the function", async () => {

@@ -11,6 +11,10 @@ let failCell: (error: unknown) => void = () => {};
 
 const plain = ({ result, message }: PlainVerdict): PlainVerdict => ({ result, message });
 
+/** Reads the same record as JupyterLab's Course panel, which `show/record.ts` attaches. */
+const isPass = (result: unknown): boolean =>
+  Object(result)[Symbol.for('Jupyter.metadata')]?.([])?.lease_lab?.result === 'passed';
+
 captureConsole();
 printErrorsWithMessages();
 
@@ -19,12 +23,16 @@ onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
   // Discard whatever an earlier cell's timers have printed since that cell ended.
   clearOutput();
   let verdict: PlainVerdict | undefined;
+  let passes = false;
   const error = await new Promise<string | undefined>((resolve) => {
     failCell = (thrown) => resolve(describeError(thrown, request.index));
-    runCell(request).then(({ result }) => {
-      if (result instanceof Checked) verdict = plain(result.verdict);
-      resolve(undefined);
-    }, failCell);
+    runCell(request)
+      .then(({ result }) => {
+        if (result instanceof Checked) verdict = plain(result.verdict);
+        passes = isPass(result);
+        resolve(undefined);
+      })
+      .catch(failCell);
   });
   postMessage({
     type: 'outcome',
@@ -32,6 +40,7 @@ onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
     error,
     verdicts: mapValues(verdicts, plain),
     verdict: error ? undefined : verdict,
+    passes: passes && !error,
   } satisfies WorkerMessage);
 };
 

@@ -22,7 +22,8 @@ const cells = findAll('section.cell').map(
 const session = new Session(cells, notebook, kind === 'exercise');
 
 for (const cell of cells.filter(({ needs }) => needs !== 'server')) {
-  cell.part('run').onclick = () => session.runOrStop(cell);
+  cell.part('run').onclick = () => session.run(cell);
+  cell.part('stop').onclick = () => session.stop(cell);
 }
 const editable = cells.filter((cell) => cell.isEditable);
 for (const cell of editable) {

@@ -15,6 +15,8 @@ export class Cell {
   readonly needs: Needs;
   readonly question?: string;
   readonly isTask: boolean;
+  /** If the cell holds a puzzle's design, this is the name of the puzzle's level. */
+  readonly level?: string;
   /** The fold below a prediction. It is open once the reader has seen the result. */
   readonly explanation?: HTMLDetailsElement;
   /** What hides the explanation of a task or a puzzle until it has passed. */
@@ -30,12 +32,15 @@ export class Cell {
     this.needs = section.dataset.needs as Needs;
     this.question = section.dataset.question;
     this.isTask = isTask(draft.original);
+    this.level = section.dataset.level;
     const next = section.nextElementSibling;
     if (next?.matches('.explanation')) this.explanation = next as HTMLDetailsElement;
     this.cover = Cover.below(section);
     this.isShown = this.part('result').hasChildNodes();
-    // The verdict that was saved with the course isn't about the reader's text. A `Task` replaces it.
-    if (this.isEditable && draft.isEdited && !this.isTask && this.verdictSymbol) this.clearResult();
+    // The verdict that was saved with the course isn't about the reader's text. A `Task` or a
+    // `Design` replaces it.
+    const isReplaced = this.isTask || this.isPuzzle;
+    if (this.isEditable && draft.isEdited && !isReplaced && this.verdictSymbol) this.clearResult();
   }
 
   /** What a message calls this cell. */
@@ -49,6 +54,10 @@ export class Cell {
     const result = this.part('result');
     const afterCredit = this.isTask ? result.querySelector('p + p')?.textContent : '';
     return (VERDICT.exec(result.textContent) ?? VERDICT.exec(afterCredit ?? ''))?.[0].trim();
+  }
+
+  get isPuzzle(): boolean {
+    return this.level !== undefined;
   }
 
   get isEditable(): boolean {
@@ -85,8 +94,6 @@ export class Cell {
     // give away an answer.
     if (this.isShown) this.part('result').innerHTML = html;
     if (this.isShown && this.explanation) this.explanation.open = true;
-    // A task's ✓ may come from another task's check, so its `Task` decides when it has passed.
-    if (!this.isTask && this.verdictSymbol === '✓') this.cover?.remove();
   }
 
   /** Fills in the result that a prediction had when the course was built. */
@@ -111,9 +118,12 @@ export class Cell {
     if (this.verdictSymbol === '✓') this.clearResult();
   }
 
-  /** Turns the Run button into a Stop button, and shows the progress next to it. */
+  /**
+   * Shows the Stop button and the progress. Stop never takes the place of Run, because typing can
+   * start a run just as the reader reaches for Run.
+   */
   showBusy(progress: Progress | Cell): void {
-    this.part('run').textContent = 'Stop';
+    this.part('stop').hidden = false;
     if (progress instanceof Cell) this.showWaitingFor(progress);
     else showProgress(this.part('note'), progress);
   }
@@ -126,10 +136,12 @@ export class Cell {
     this.part('note').replaceChildren('Waiting for ', link, '.');
   }
 
-  /** Restores the Run or Check button after a run. */
+  /** Hides the Stop button after a run, and passes its focus to the Run or Check button. */
   showIdle(): void {
     this.section.ariaBusy = 'false';
-    this.part('run').textContent = this.question ? 'Check' : 'Run';
+    const stop = this.part('stop');
+    if (document.activeElement === stop) this.part('run').focus({ preventScroll: true });
+    stop.hidden = true;
     const follows = this.followsTyping && !this.question;
     this.part('note').textContent = follows ? 'The result updates as you type.' : '';
   }
@@ -153,7 +165,7 @@ export class Cell {
   }
 
   /** Returns one of the elements that the build has marked with `data-part`. */
-  part(name: 'result' | 'error' | 'run' | 'note' | 'overridden'): HTMLElement {
+  part(name: 'result' | 'error' | 'run' | 'stop' | 'note' | 'overridden'): HTMLElement {
     return find(`[data-part="${name}"]`, this.section);
   }
 

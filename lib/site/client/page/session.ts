@@ -5,6 +5,7 @@ import { savedVerdict, saveMark } from '../work/marks';
 import { TaskMark } from '../work/task-marks';
 import type { Progress } from '../worker/messages';
 import type { Cell } from './cell';
+import { Design } from './design';
 import { Runner, type RunResult } from './runner';
 import { Task } from './task';
 
@@ -28,11 +29,11 @@ export class Session {
   /** How much of each cell's present code the worker has been given. */
   private readonly sent = new Map<Cell, Extent>();
   private readonly tasks = new Map<Cell, Task>();
+  private readonly designs = new Map<Cell, Design>();
   /** The wanted cell whose turn it is, and the cell that runs for it. */
   private target?: Cell;
   private running?: Cell;
   private runningSinceMs = 0;
-  private isStoppable = false;
   private progress: Progress = { text: '' };
   private typingTimer?: ReturnType<typeof setTimeout>;
 
@@ -42,10 +43,15 @@ export class Session {
     /** A question's verdict is only saved on an exercise's page, because a solution's checks always pass. */
     private readonly keepsMarks: boolean,
   ) {
-    const code = cells.map(({ section, draft }) => ({ id: section.id, source: draft.original }));
-    for (const cell of cells.filter(({ isTask, isEditable }) => isTask && isEditable)) {
+    const code = cells.map(({ section, draft, isPuzzle }) => ({
+      id: section.id,
+      source: draft.original,
+      isPuzzle,
+    }));
+    for (const cell of cells.filter((each) => each.isEditable && (each.isTask || each.isPuzzle))) {
       const mark = new TaskMark(store, notebook, code.slice(0, cell.index + 1));
-      this.tasks.set(cell, new Task(cell, mark));
+      if (cell.isTask) this.tasks.set(cell, new Task(cell, mark));
+      else this.designs.set(cell, new Design(cell, mark));
     }
   }
 
@@ -69,13 +75,8 @@ export class Session {
     void this.update();
   }
 
-  /**
-   * Handles a click on a cell's button, which stops the cell if it is running, and otherwise runs
-   * it.
-   */
-  runOrStop(cell: Cell): void {
-    const waitsForNewCode = this.wanted.has(cell) && this.running && !this.sent.has(this.running);
-    if (cell !== this.target || !this.isStoppable || waitsForNewCode) return this.run(cell);
+  /** Stops a cell that is running, or that is waiting for a cell above it. */
+  stop(cell: Cell): void {
     const { running = cell } = this;
     const cause = running === cell ? '' : ` It was waiting for ${running.name}.`;
     this.runner.stop(`You stopped this cell.${cause}`);
@@ -157,10 +158,10 @@ export class Session {
 
   private async reach(target: Cell): Promise<void> {
     const startedMs = Date.now();
-    const ticker = setInterval(() => {
-      this.isStoppable = true;
-      this.showProgress(target, Date.now() - startedMs);
-    }, PROGRESS_EVERY_MS);
+    const ticker = setInterval(
+      () => this.showProgress(target, Date.now() - startedMs),
+      PROGRESS_EVERY_MS,
+    );
     // If the reader edits a cell further up, it becomes the target, so that Stop appears where they
     // are.
     while (this.firstWanted() === target) {
@@ -171,7 +172,6 @@ export class Session {
       else this.wanted.delete(target);
     }
     clearInterval(ticker);
-    this.isStoppable = false;
     target.showIdle();
     if (this.sent.get(target) === 'all') target.confirmRun();
     target.section.ariaBusy = String(this.wanted.has(target));
@@ -234,11 +234,12 @@ export class Session {
   }
 
   private show(cell: Cell, result: RunResult): void {
-    (this.tasks.get(cell) ?? cell).show(result);
+    (this.tasks.get(cell) ?? this.designs.get(cell) ?? cell).show(result);
   }
 
   /** Such a result isn't drawn again, because that would restart a game that the reader is playing. */
   private isUpToDate(cell: Cell): boolean {
+    if (this.designs.get(cell)?.isUnchecked) return false;
     return cell.followsTyping && !this.wanted.has(cell) && !cell.isOutdated && !cell.hasError;
   }
 
@@ -251,7 +252,8 @@ export class Session {
     if (!result.error) return;
     for (const cell of this.wanted) {
       cell.showIdle();
-      if (!cell.isTask) cell.markOutdated();
+      if (cell.isPuzzle) this.designs.get(cell)?.showKnown();
+      else if (!cell.isTask) cell.markOutdated();
     }
     this.wanted.clear();
     this.show(target, result);

@@ -1,5 +1,5 @@
-// Saves the verdicts on tasks and challenges. As with an exercise's marks, a saved verdict is valid
-// only as long as neither the answer nor the checks have changed.
+// Saves the verdicts on tasks, challenges and designs. As with an exercise's marks, a saved verdict is
+// valid only as long as neither the answer nor the checks have changed.
 import { type CodeCell, gradedSource, type Lesson } from '../course';
 import type { PlainVerdict } from '../worker/messages';
 import { Draft, draftKey } from './drafts';
@@ -9,10 +9,13 @@ import type { Store } from './store';
 
 /** A hash of the source code of the tasks' checks, which the bundler fills in. */
 declare const TASKS_HASH: string;
+/** The same for the puzzles and the model checker. */
+declare const PUZZLES_HASH: string;
 
-/** The saved verdict on one task. */
+/** The saved verdict on one task, or on one puzzle's design. */
 export class TaskMark {
   private readonly key: string;
+  private readonly isPuzzle: boolean;
 
   /** @param cells the notebook's code cells with the course's text, from the first to the task */
   constructor(
@@ -20,13 +23,15 @@ export class TaskMark {
     private readonly notebook: string,
     private readonly cells: CodeCell[],
   ) {
-    this.key = `task:${notebook}:${cells.at(-1)!.id}`;
+    const { id, isPuzzle = false } = cells.at(-1)!;
+    this.key = `task:${notebook}:${id}`;
+    this.isPuzzle = isPuzzle;
   }
 
   /** The verdict on the present code, or `undefined` if that code hasn't been checked. */
   get verdict(): PlainVerdict | undefined {
     const mark = this.store.get<SavedMark>(this.key);
-    const isValid = mark?.checks === TASKS_HASH && mark.fingerprint === this.fingerprint;
+    const isValid = mark?.checks === this.checks && mark.fingerprint === this.fingerprint;
     return isValid ? mark.verdict : undefined;
   }
 
@@ -44,13 +49,24 @@ export class TaskMark {
 
   /** Saves a verdict that the present code has earned. */
   save(verdict: PlainVerdict): void {
-    const { fingerprint } = this;
-    this.store.set(this.key, { verdict, fingerprint, checks: TASKS_HASH } satisfies SavedMark);
+    const { fingerprint, checks } = this;
+    this.store.set(this.key, { verdict, fingerprint, checks } satisfies SavedMark);
   }
 
-  /** The other tasks count as empty, because they may declare the same names as this one. */
+  private get checks(): string {
+    return this.isPuzzle ? PUZZLES_HASH : TASKS_HASH;
+  }
+
+  /**
+   * The other tasks count as empty, because they may declare the same names as this one. For a
+   * puzzle, so do the other puzzles, which all import the same names.
+   */
   private fingerprintWith(textOf: (cell: CodeCell) => string): string {
-    const above = this.cells.slice(0, -1).map((cell) => gradedSource(cell.source, textOf(cell)));
+    const above = this.cells
+      .slice(0, -1)
+      .map((cell) =>
+        this.isPuzzle && cell.isPuzzle ? '' : gradedSource(cell.source, textOf(cell)),
+      );
     return fingerprintOf(above.length, [...above, textOf(this.cells.at(-1)!)]);
   }
 }

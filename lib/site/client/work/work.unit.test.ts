@@ -163,3 +163,24 @@ test('a task counts as solved only with the text, the cells above and the checks
   Object.assign(globalThis, { TASKS_HASH: 'second' });
   assert.equal(solved(), 0);
 });
+
+test('a design counts as solved whatever the other puzzles hold, until it or the puzzles change', () => {
+  Object.assign(globalThis, { TASKS_HASH: 'first', PUZZLES_HASH: 'first' });
+  const store = new Store(() => assert.fail('The storage is blocked.'), '');
+  const cells = ['a', 'b'].map((id) => {
+    const source = `import { findTheRace } from '../lib';\nfindTheRace('${id}')`;
+    return { id, source, isPuzzle: true };
+  });
+  const solved = (): number => countSolved(store, { name: 'n', cells, tasks: [0, 1] });
+  const [a, b] = cells.map(({ id, source }) => new Draft(store, draftKey('n', id), source));
+  new TaskMark(store, 'n', cells).save({ result: 'passed', message: '' });
+  a.replace(`${a.text};`);
+  Object.assign(globalThis, { TASKS_HASH: 'second' });
+  assert.equal(solved(), 1);
+  b.replace(`${b.text};`);
+  assert.equal(solved(), 0);
+  b.replace(b.original);
+  assert.equal(solved(), 1);
+  Object.assign(globalThis, { PUZZLES_HASH: 'second' });
+  assert.equal(solved(), 0);
+});

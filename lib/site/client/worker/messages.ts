@@ -18,6 +18,8 @@ export interface Outcome {
   verdicts?: Record<string, PlainVerdict>;
   /** The verdict that is the cell's result, as it is in a task. */
   verdict?: PlainVerdict;
+  /** Whether the cell's result carries the record of a pass, as a correct design's verdict does. */
+  passes?: boolean;
 }
 
 /** Something that the cell waits for. An empty text says that the wait is over. */
