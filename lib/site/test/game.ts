@@ -33,6 +33,8 @@ export function testGame(site: Site): void {
     await button(page, 'Restart').click();
     await page.keyboard.press('A');
     await page.getByRole('button', { name: 'A reads' }).waitFor();
+    const marked = await page.locator('.parties [aria-current=step]').allInnerTexts();
+    assert.deepEqual(marked, ['reads the balance', 'requests the lock']);
   });
 
   test('inside a lesson, the game states its goal and its rules', async () => {
@@ -81,7 +83,9 @@ export function testGameInFull(site: Site): void {
     const page = await site.open('play.html');
     await page.keyboard.type('AAPBBBA');
     await page.getByText('Replay your ordering with the fix').click();
-    await page.getByText('With fenced reads and writes, the final balance is 160.').waitFor();
+    await page
+      .getByText('With fenced writes, this ordering ends with the correct balance')
+      .waitFor();
     const held = page.locator('.replay .wide tr', { hasText: 'B writes' }).locator('.held');
     assert.deepEqual(await held.allTextContents(), ['110', '2']);
     await page.getByRole('link', { name: 'Next level' }).click();
@@ -134,7 +138,8 @@ export function testGameInFull(site: Site): void {
         lesson.address,
         ...next,
       ]);
-      if (win) await page.getByText('Replay your ordering with the fix').click();
+      if (win) await page.getByText(/^Replay .* with the fix$/).click();
+      if (name === 'marked-record') await page.getByText('A has to retry').waitFor();
       const [, heading] = lesson.address.split('#');
       const html = await (await page.request.get(site.url(lesson.address))).text();
       assert.match(html, new RegExp(graph ? `<h\\d id="${heading}"` : '<h1'), name);
@@ -193,7 +198,6 @@ export function testGameInFull(site: Site): void {
     await page.goto(site.url(lesson.address));
     const cell = cellOf(page, lesson.cellId!);
     await type(cell, ODD_MODEL);
-    // The cell may already be running because of the edit, and its button would then stop it.
     await page.keyboard.press('Shift+Enter');
     await idle(cell);
     const board = cell.locator('iframe').contentFrame();

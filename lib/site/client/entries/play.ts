@@ -1,11 +1,13 @@
 // The game: the reader decides whose step comes next, and tries to make a design fail.
+import isEmpty from 'lodash/isEmpty';
 import { type Board, drawBoard } from '../game/board';
-import { drawBriefing } from '../game/briefing';
-import { revealLastMove, showLastMove } from '../game/last-move';
+import { drawBriefing, markNextSteps } from '../game/briefing';
+import { showLastMove } from '../game/last-move';
 import type { ListedLevel } from '../game/level';
 import { drawLevelList } from '../game/level-list';
 import { openLink, openModel } from '../game/open-level';
 import { lastPosition, rememberPosition } from '../game/progress';
+import { revealLastMove, revealTurn } from '../game/scroll';
 import { find } from '../site';
 
 /** The iframe that contains the game, if it is embedded in a notebook or in a lesson's page. */
@@ -42,6 +44,10 @@ sheet.onkeydown = (event) => {
   act(action);
   revealTurn();
 };
+// The buttons that stick to the window may cover a control that Tab has reached.
+sheet.addEventListener('focusin', ({ target }) => {
+  if (!frame && (target as Element).matches(':is(.so-far, .word *):focus-visible')) revealTurn();
+});
 onhashchange = () => {
   Object.assign(board, openLink(location.hash, levels));
   openLevel();
@@ -58,21 +64,16 @@ function openLevel(): void {
   if (frame) return;
   sheet.scrollIntoView({ block: 'start' });
   sheet.focus({ preventScroll: true });
-  if (board.ordering) revealTurn();
+  if (board.ordering) revealTurn('instant');
 }
 
 function draw(): void {
   const { level, ordering } = board;
   find('.board').innerHTML = drawBoard(board, levels);
+  markNextSteps(level, ordering);
   showLastMove(board);
   if (!frame) find('.level-list').innerHTML = drawLevelList(levels, level.listed);
   if (hasAddress && !model) history.replaceState(null, '', level.link(ordering));
-}
-
-/** Scrolls to the buttons or the ending. A click never does this, because it would move the buttons. */
-function revealTurn(): void {
-  find('.turn').scrollIntoView({ block: 'nearest' });
-  revealLastMove();
 }
 
 function act(action: string): void {
@@ -91,7 +92,11 @@ function act(action: string): void {
   // should lead to the next moves.
   find('.next').focus({ preventScroll: true });
   document.getElementById(focused ?? '')?.focus({ preventScroll: true });
-  if (action in level.labels) revealLastMove();
+  if (action in level.labels) {
+    // While there are moves left, scrolling to the buttons could move them away from the pointer.
+    if (!frame && isEmpty(level.moves(board.ordering))) revealTurn();
+    else revealLastMove();
+  }
   // The ending that held the button may have been taller than what replaces it.
   if (action === 'again') find('.so-far').scrollIntoView({ block: 'nearest' });
 }

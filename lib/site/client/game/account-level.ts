@@ -8,7 +8,7 @@ import { type Fencing, ProtectedAccount } from '../../../sim/storage';
 import type { TraceRow } from '../../../sim/trace';
 import { beads } from '../draw/beads';
 import { ACCOUNT_GOAL, ACCOUNT_STORIES } from './account-stories';
-import type { Level, ListedLevel, Move, Outcome } from './level';
+import type { Level, ListedLevel, Move, Outcome, Replay } from './level';
 import { playedIn, rememberPlayed, winsIn } from './progress';
 import {
   type Game,
@@ -16,11 +16,13 @@ import {
   LEVELS,
   linkOf,
   movesOf,
+  nextStepIn,
   oddsOf,
   PAUSE,
   shortestLoss,
   stepsOf,
   traceOf,
+  withFix,
 } from './rules';
 
 /** After this many games on a level that can't be won, the player is told that it can't. */
@@ -46,18 +48,14 @@ export function accountLevel(rules: Game, listed?: ListedLevel): Level {
     })),
     link: (ordering) => linkOf(at(ordering)),
     moves: (ordering) => mapValues(movesOf(at(ordering)), moveOf),
+    nextSteps: (ordering) => ['A', 'B'].map((client) => nextStepIn(at(ordering), client)),
     run: (ordering) => runOf(at(ordering)),
     odds(ordering) {
       const { lost, of } = oddsOf(at(ordering));
       return { share: lost / of, text: `${lost} of ${of} lose an update` };
     },
     outcome: (ordering) => outcome(at(ordering)),
-    replay(ordering) {
-      if (!traceOf(at(ordering)).lostUpdate) return undefined;
-      const fixed: Game = { ...at(ordering), storage: 'READS_AND_WRITES' };
-      const verdict = `With ${LEVELS[fixed.storage]}, the final balance is ${traceOf(fixed).finalBalance}.`;
-      return { run: runOf(fixed), verdict };
-    },
+    replay: (ordering) => replay(at(ordering)),
     par: () => par(rules),
     asCode: (ordering) =>
       `To repeat this run in a lesson, use <code>runOrdering('${ordering}', { storage: '${storage}'${escape(ownSteps)} })</code>`,
@@ -116,6 +114,13 @@ function outcome(game: Game): Outcome {
     ? ''
     : ` Once you have tried ${TRIES} different orderings, you will be told whether this level can be won. So far, you have tried ${playedIn(game).length}.`;
   return { verdict: 'No update was lost.', detail: balance + tries, isComplete: false };
+}
+
+function replay(game: Game): Replay | undefined {
+  if (!traceOf(game).lostUpdate) return undefined;
+  const fixed = withFix(game);
+  const verdict = `With ${LEVELS[fixed.storage]}, this ordering ends with the correct balance of ${traceOf(fixed).finalBalance}.`;
+  return { run: runOf(fixed), verdict, isSubstitute: fixed.ordering !== game.ordering };
 }
 
 function par(game: Game): string {

@@ -15,7 +15,7 @@ export const ACCOUNT_STORIES: Record<Fencing, { story: string; lesson: string; f
   NONE: {
     story: `${TOKENS} Storage accepts every request without comparing tokens.`,
     lesson: '03',
-    fix: 'The lock service can’t stop a client whose lease has expired, so storage must reject its requests. With fencing, storage rejects a request if it has already seen a higher token. The next level tests whether it is enough to fence only the writes.',
+    fix: 'The lock service can’t stop a client whose lease has expired, so storage must reject that client’s write. With fenced writes, storage rejects a write if it has already accepted one with a higher token. The next level tests whether that is enough.',
   },
   WRITES_ONLY: {
     story: `${TOKENS} Storage fences writes, which means that it rejects a write if it has accepted one with a higher token.`,

@@ -35,6 +35,7 @@ export function drawBoard(board: Board, levels: ListedLevel[]): string {
 <div class="next" tabindex="-1"><div class="moves">${buttons(board)}</div>${ending ? `<div class="ending">${ending.words}</div>` : ''}</div>
 ${ending?.actions ?? ''}
 </div>
+<div class="below-turn"></div>
 <p class="par">${level.par()} <label><input type="checkbox" id="odds"${showsOdds ? ' checked' : ''}> Show the odds as a hint</label></p>
 <p class="note keys">${KEYS}</p>
 ${level.asCode ? `<p class="note">${level.asCode(ordering)}</p>` : ''}`);

@@ -51,6 +51,6 @@ function links({ ending, lesson }: ListedLevel): string {
   return `${report ?? ''} <a href="${escape(lesson.address)}">Lesson ${lesson.number}</a> explains this level.`;
 }
 
-function drawReplay({ run, verdict }: Replay): string {
-  return `<details class="replay"><summary>Replay your ordering with the fix</summary><div class="result">${drawRunOnPage(run)}</div><p><strong>${escape(verdict)}</strong></p></details>`;
+function drawReplay({ run, verdict, isSubstitute }: Replay): string {
+  return `<details class="replay"><summary>Replay ${isSubstitute ? 'an example' : 'your ordering'} with the fix</summary><div class="result">${drawRunOnPage(run)}</div><p><strong>${escape(verdict)}</strong></p></details>`;
 }

@@ -23,8 +23,3 @@ export function showLastMove({ level, ordering }: Board): void {
     find('.so-far').scrollTop = row.offsetTop - find('tr', table).offsetHeight;
   }
 }
-
-/** Scrolls the page only if the last move's row isn't on the screen. */
-export function revealLastMove(): void {
-  for (const row of findAll('.last-move')) row.scrollIntoView({ block: 'nearest' });
-}

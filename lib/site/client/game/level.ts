@@ -17,6 +17,8 @@ export interface ListedLevel {
   graph?: MoveGraph;
   /** The moves of the same puzzle with the lesson's fix. */
   fixed?: MoveGraph;
+  /** What a client has to do if the fixed design rejects its step, as words that follow its name. */
+  afterRejection?: string;
 }
 
 /** The label of a step. Its `colour` is `A`, `B` or `C`, or '' for grey. */
@@ -37,6 +39,8 @@ export interface Outcome {
 
 /** A winning ordering, played to its end against the fixed design. */
 export interface Replay {
+  /** Whether it shows another ordering than the player's. */
+  isSubstitute?: boolean;
   run: RunPicture;
   verdict: string;
 }
@@ -58,6 +62,8 @@ export interface Level {
   link(ordering: string): string;
   /** Returns the possible steps by their letters. The game is over if there are none. */
   moves(ordering: string): Record<string, Move>;
+  /** Returns the index of each party's next step, or undefined for a party that can't move now. */
+  nextSteps(ordering: string): (number | undefined)[];
   /** Returns the diagram so far, and the ordering as the HTML of its beads. */
   run(ordering: string): RunPicture & { beads: string };
   /** Returns the prospects of a position, as a fraction and in a few words. */

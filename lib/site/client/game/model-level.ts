@@ -9,11 +9,13 @@ import type { TraceRow } from '../../../sim/trace';
 import { drawBeads } from '../draw/beads';
 import { chanceOfWinning, fewestSteps, positionAfter, replayOn } from './graph';
 import type { Level, ListedLevel, Move, Replay } from './level';
+import { nextStepOf } from './next-step';
 import { rememberWin } from './progress';
 
 /** Returns the level for a graph. Only a win on a level that is `listed` is saved. */
 export function modelLevel(graph: MoveGraph, listed?: ListedLevel): Level {
   const { rows, goals, briefing, positions } = graph;
+  const parties = briefing?.parties ?? [];
   const { clients } = diagramOf(graph);
   const violationAfter = (ordering: string) => positionAfter(graph, ordering).violates;
   const moveOf = ([row]: [number, number]): Move => {
@@ -26,7 +28,7 @@ export function modelLevel(graph: MoveGraph, listed?: ListedLevel): Level {
     listed,
     story: listed?.story ?? '',
     goal: briefing?.goal ?? `violate the property ${goals.map((name) => `“${name}”`).join(' or ')}`,
-    parties: briefing?.parties ?? [],
+    parties,
     labels: mapValues(groupBy(allMoves, 0), (moves) =>
       uniqBy(
         moves.map(([, move]) => moveOf(move)),
@@ -35,6 +37,7 @@ export function modelLevel(graph: MoveGraph, listed?: ListedLevel): Level {
     ),
     link: (ordering) => `#${listed?.name ?? 'model'},${ordering}`,
     moves: (ordering) => mapValues(positionAfter(graph, ordering).moves, moveOf),
+    nextSteps: (ordering) => parties.map((party) => nextStepOf(graph, party, ordering)),
     run(ordering) {
       const played = rowsOf(graph, ordering);
       const isWon = violationAfter(ordering) !== undefined;
@@ -57,7 +60,7 @@ export function modelLevel(graph: MoveGraph, listed?: ListedLevel): Level {
       const verdict = `You won in ${stepCount(ordering.length)}.`;
       return { verdict, detail: harmOf(graph, violates), isComplete: true };
     },
-    replay: (ordering) => listed?.fixed && replay(listed.fixed, ordering),
+    replay: (ordering) => listed?.fixed && replay(listed.fixed, ordering, listed.afterRejection),
     par: () => `The shortest winning ordering has ${stepCount(fewestSteps(graph))}.`,
     remember(ordering) {
       if (listed && violationAfter(ordering) !== undefined) rememberWin(listed.name, ordering);
@@ -87,17 +90,19 @@ function harmOf({ briefing }: MoveGraph, property: string): string {
   return briefing?.harms[property] ?? `The property “${property}” is violated.`;
 }
 
-function replay(fixed: MoveGraph, ordering: string): Replay {
+function replay(fixed: MoveGraph, ordering: string, afterRejection?: string): Replay {
   const { kept, added } = replayOn(fixed, ordering);
   const { violates } = positionAfter(fixed, kept + added);
   const rows = rowsOf(fixed, kept + added);
   const says = 'Your ordering ends here, and the remaining steps follow.';
   if (added) rows.splice(kept.length + 1, 0, { atMs: 0, who: '', says, muted: true });
   const dropped = ordering.length - kept.length;
+  const rejected = rows.findLast(({ refused }) => refused);
   const sentences = [
     violates === undefined
       ? 'With the fix, the run reaches its end and nothing goes wrong.'
       : harmOf(fixed, violates),
+    rejected && afterRejection && `${rejected.who} ${afterRejection}`,
     dropped > 0 &&
       `The replay leaves out ${dropped} of your steps, which the fix made impossible at that point.`,
   ];

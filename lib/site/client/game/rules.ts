@@ -86,6 +86,11 @@ export function movesOf(game: Game): Record<string, string> {
   return moves;
 }
 
+/** Returns the index of a client's next step, or undefined if it has no move left. */
+export function nextStepIn(game: Game, client: string): number | undefined {
+  return client in movesOf(game) ? (runOf(game).clients[client]?.next ?? 0) : undefined;
+}
+
 /** Returns whether the player has no move left. */
 export const isOver = (game: Game) => isEmpty(movesOf(game));
 
@@ -116,6 +121,19 @@ export function shortestLoss(rules: Game): { steps: number; ways: number } | und
     games = Object.values(same).map((each) => ({ ...each[0], ways: sumBy(each, 'ways') }));
   }
   return undefined;
+}
+
+/** In this ordering, A's stale write arrives after B's write, so fencing the writes is enough. */
+const LATE_WRITE = 'AAPBBBA';
+
+/**
+ * Returns the game that replays a lost update with the next level's storage service. If the player's
+ * ordering would win that level too, it has another ordering, so as not to give that level away.
+ */
+export function withFix(game: Game): Game {
+  const storage = game.storage === 'NONE' ? 'WRITES_ONLY' : 'READS_AND_WRITES';
+  const fixed: Game = { ...game, storage };
+  return traceOf(fixed).lostUpdate ? { storage, ordering: LATE_WRITE } : fixed;
 }
 
 function runOf(game: Game, rows?: TraceRow<LockOrStorage>[]): AccountRun {
