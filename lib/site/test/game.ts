@@ -83,9 +83,7 @@ export function testGameInFull(site: Site): void {
     const page = await site.open('play.html');
     await page.keyboard.type('AAPBBBA');
     await page.getByText('Replay your ordering with the fix').click();
-    await page
-      .getByText('With fenced writes, this ordering ends with the correct balance')
-      .waitFor();
+    assert.match(await page.locator('.replay > p').innerText(), /^With fenced writes, .* 160\.$/);
     const held = page.locator('.replay .wide tr', { hasText: 'B writes' }).locator('.held');
     assert.deepEqual(await held.allTextContents(), ['110', '2']);
     await page.getByRole('link', { name: 'Next level' }).click();
@@ -139,7 +137,11 @@ export function testGameInFull(site: Site): void {
         ...next,
       ]);
       if (win) await page.getByText(/^Replay .* with the fix$/).click();
-      if (name === 'marked-record') await page.getByText('A has to retry').waitFor();
+      if (name === 'marked-record')
+        assert.match(
+          await page.locator('.replay').innerText(),
+          /A has to retry, because its write was rejected/,
+        );
       const [, heading] = lesson.address.split('#');
       const html = await (await page.request.get(site.url(lesson.address))).text();
       assert.match(html, new RegExp(graph ? `<h\\d id="${heading}"` : '<h1'), name);
