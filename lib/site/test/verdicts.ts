@@ -75,7 +75,8 @@ export function testVerdicts(site: Site): void {
     const wrong = source.replace('>= 1', '>= replicas - 1');
     assert.match(await answer(puzzle, wrong), /^✗ Your design still has a race/);
     await page.reload();
-    assert.match((await resultOf(puzzle))!, /^\? Not checked/);
+    await idle(puzzle);
+    assert.match((await resultOf(puzzle))!, /^✗ Your design still has a race/);
     assert.ok(await explanation.isHidden());
     assert.equal(await progressIn(page, REDIS_LESSON), '✓ read');
     const pasted = source.replace(/redisReplicas\(\w+\)/, 'stagingArea(() => true)');
@@ -100,11 +101,11 @@ export function testVerdicts(site: Site): void {
     await type(puzzle, right);
     await button(puzzle, 'Stop').waitFor();
     await puzzle.locator('[data-part=run]').click();
+    await withoutTypes(page);
     await (await download).abort();
     await idle(puzzle);
     assert.match((await resultOf(puzzle))!, /^✓ Your design passes/);
 
-    await withoutTypes(page);
     assert.match(await answer(puzzle, right.replace('>= replicas', '>= 2 - 1')), /^✗/);
     await type(puzzle, `while (true);\n${right}`);
     await button(puzzle, 'Stop').press('Enter');

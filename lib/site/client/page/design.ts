@@ -23,13 +23,18 @@ export class Design {
 
   /** Shows what is known about the present design, without running it. */
   showKnown(error?: string): void {
-    const { cell, mark } = this;
-    const hasPassed = mark.verdict?.result === 'passed';
-    if (hasPassed) cell.cover?.remove();
+    const { cell, hasPassed } = this;
     this.isUnchecked = cell.draft.isEdited && !hasPassed;
-    if (cell.draft.isEdited)
-      cell.show({ html: drawProse(hasPassed ? PASSES : NOT_CHECKED), error });
-    else cell.show({ html: this.courseResult, error });
+    const withoutPass = this.isUnchecked ? drawProse(NOT_CHECKED) : this.courseResult;
+    cell.show({ html: hasPassed ? drawProse(PASSES) : withoutPass, error });
+    if (hasPassed) cell.cover?.remove();
+  }
+
+  /** Shows a ✓ if the present design has passed before, and returns whether it has. */
+  restorePass(): boolean {
+    const { hasPassed } = this;
+    if (hasPassed && this.cell.verdictSymbol !== '✓') this.showKnown();
+    return hasPassed;
   }
 
   /** Shows the outcome of running the present design, and saves a pass. */
@@ -42,6 +47,10 @@ export class Design {
     if (result.passes) mark.save({ result: 'passed', message: '' });
     // A draft of an earlier release holds a whole model, whose ✓ has no record of a pass.
     if (cell.verdictSymbol === '✓') cell.cover?.remove();
+  }
+
+  private get hasPassed(): boolean {
+    return this.mark.verdict?.result === 'passed';
   }
 
   /** Whether the cell calls only other puzzles. The level `aws-dns` calls `puzzles.awsDns`. */

@@ -90,7 +90,7 @@ export class Session {
     if (edited !== this.target) this.interruptTask();
     for (const cell of edited.isTask ? [edited] : this.cells.slice(edited.index)) {
       this.sent.delete(cell);
-      if (cell.isTask) continue;
+      if (cell.isTask || this.designs.get(cell)?.restorePass()) continue;
       if (cell.followsTyping) this.want(cell);
       else if (cell.question || cell === edited) cell.markOutdated();
       if (cell === edited || (cell.question && this.cellsFor(cell).includes(edited))) {
