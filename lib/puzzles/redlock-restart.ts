@@ -47,7 +47,7 @@ export function redlockRestart(grantsVote: Design): World<unknown> {
       board: fiveNodes,
       larger: [
         {
-          when: 'a client requests a vote some time after the restart',
+          when: 'the clock advances between the steps',
           world: (design) => passingTime(design, SHORT_LEASES),
         },
         { when: 'the TTL is two hours', world: (design) => passingTime(design, LONG_LEASES) },

@@ -117,7 +117,7 @@ test('redlock-restart: a node says why it does not vote', () => {
 test('redlock-restart: a key lasts for exactly its TTL, and a restart resets the uptime', () => {
   const board = redlockRestart((hasKey, uptimeMs) => !hasKey && uptimeMs >= 4000);
   assertRun(
-    largerWorld(board, 'some time after the restart'),
+    largerWorld(board, 'the clock advances'),
     'ATRTBTTTT',
     `start | key: –
      A → node 3: receives its third vote, and holds the lock until 10 s | key: A
@@ -151,7 +151,7 @@ test('redlock-restart: a key lasts for exactly its TTL, and a restart resets the
 test('redlock-restart: a restart before the clock has moved counts as a restart', () => {
   const board = redlockRestart((hasKey) => !hasKey);
   assertRun(
-    largerWorld(board, 'some time after the restart'),
+    largerWorld(board, 'the clock advances'),
     'RABTTTTTT',
     `start | key: –
      node 3: restarts with no key

@@ -16,7 +16,7 @@ type View = 'board' | 'failing run';
 type Failure = Extract<Judgement, { kind: 'fails' }>;
 
 const SHORTENED = 'Your list is long, so the game leaves out repeated steps that change nothing.';
-const NO_DIFFERENCE = 'Your change makes no difference to any ordering of the game.';
+const NO_DIFFERENCE = 'Your change makes no difference to the outcome of any ordering in the game.';
 
 /** Returns the verdict on a puzzle's design, and the counts of the world that decided it. */
 export function puzzleVerdict(board: World<unknown>, view: View): [Shown, Exploration] {
@@ -75,7 +75,9 @@ function failureOf(failure: Failure, puzzle: Puzzle, view: View): Shown {
     `<details><summary>Show a failing ordering</summary>${run(race.property).html}</details>`,
     'To see a failing ordering, replace `findTheRace` with `explore`, and run the cell again.',
   );
-  const lead = isOriginal ? 'Your goal is to' : 'To see the race, play this design and try to';
+  const lead = isOriginal
+    ? 'Your goal is to'
+    : 'To see the race, play the game with this design and try to';
   const goal = `${lead} ${puzzle.briefing.goal}.`;
   return show(verdict(goal), ...note, playModel(race.graph), folded);
 

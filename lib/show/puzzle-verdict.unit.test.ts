@@ -27,7 +27,10 @@ test('the original design shows its goal and a board, and folds a failing orderi
 
 test('an edited design that still has a race says so, and keeps its board', () => {
   const { text, html } = findTheRace(stagingArea((step) => step === 'clear'));
-  assert.match(text, /^✗ Your design still has a race\. To see the race, play this design/);
+  assert.match(
+    text,
+    /^✗ Your design still has a race\. To see the race, play the game with this design/,
+  );
   assert.match(html, /data-moves/);
 });
 

@@ -7,7 +7,7 @@ import type { Call, Mistake } from '../checks/behaves-like';
 const HAS_NO_KIND =
   "Every request must return an object whose `kind` is `'accepted'` or `'rejected'`.";
 const WRONG_BALANCE =
-  'An accepted request must return the current balance, which only an accepted write changes.';
+  'An accepted request must return the current balance. The balance must change only when a write is accepted.';
 
 /** Names the rule that an answer to question 1.6 has broken. */
 export function fencedAccountRule({ calls, yours, expected }: Mistake): string {
@@ -37,9 +37,9 @@ export function versionedAccountRule({ calls, yours, expected }: Mistake): strin
   if (rule) return rule;
   if (kindOf(yours) === kindOf(expected)) return WRONG_BALANCE;
   const { method, args } = calls.at(-1)!;
-  if (method === 'read') return 'A read must always be accepted, whichever token it carries.';
+  if (method === 'read') return 'A read must always be accepted, regardless of its token.';
   if (kindOf(expected) === 'accepted')
-    return "A write must be accepted if there has been no other write since the client's read, whichever token it carries.";
+    return "A write must be accepted if there has been no other write since the client's read, regardless of its token.";
   const lastWrite = calls.slice(0, -1).findLast((call) => call.method === 'write')!;
   const looksUnchanged = lastWrite.args[1] === Object(args[2]).balance;
   return `A write must be rejected if there has been another write since the client's read${looksUnchanged ? ', even if the balance is the same as it was then' : ''}.`;
@@ -63,17 +63,17 @@ export function holderRule({ calls, expected }: Mistake): string {
   const lastIndexOf = (method: string): number =>
     calls.findLastIndex((call) => call.method === method);
   if (lastIndexOf('refused') >= 0)
-    return "The client must not work after a refusal, because it doesn't hold the lock.";
+    return "The client must not do any work after a refusal, because it doesn't hold the lock.";
   const grant = lastIndexOf('granted');
   const isWaiting = lastIndexOf('asks') > grant;
   if (grant < 0)
-    return `The client must not work until it has been granted a lease.${isWaiting ? ' The lock service might still refuse its request.' : ''}`;
+    return `The client must not do any work until it has been granted a lease.${isWaiting ? ' The lock service might still refuse its request.' : ''}`;
 
   const request = calls.slice(0, grant).findLast(({ method }) => method === 'asks')!;
   const age = words(calls.at(-1)!.atMs - request.atMs);
   return expected
-    ? `The client must be allowed to work while its lease is certainly valid. Its latest lease lasts 10,000 ms, and began at most ${age} ms ago.${isWaiting ? " Asking for a renewal doesn't end the lease." : ''}`
-    : `The client must not work if its lease might have expired. Its latest lease lasts 10,000 ms, and may have begun ${age} ms ago.${isWaiting ? " A renewal doesn't count until it has been granted." : ''}`;
+    ? `The client must be allowed to work while its lease is guaranteed to be valid. Its latest lease lasts 10,000 ms, and began at most ${age} ms ago.${isWaiting ? ' The current lease remains valid while a renewal is pending.' : ''}`
+    : `The client must not do any work if its lease might have expired. Its latest lease lasts 10,000 ms, and may have begun ${age} ms ago.${isWaiting ? " The client has requested a renewal, but can't rely on it until it is granted." : ''}`;
 }
 
 /**
@@ -85,7 +85,7 @@ export function holderRule({ calls, expected }: Mistake): string {
 function ruleOfRejections(calls: Call[], count = calls.length - 1): string | undefined {
   const rejected = calls.slice(0, count).find(({ result }) => kindOf(result) === 'rejected');
   if (!rejected) return undefined;
-  return `A rejected request must change nothing, but a later result was affected by the rejected ${rejected.method} with token ${tokenOf(rejected)}.`;
+  return `A rejected request must change nothing, but the rejected ${rejected.method} with token ${tokenOf(rejected)} affected the result of a later call.`;
 }
 
 /** Explains why fencing accepts or rejects the last call. None of the earlier calls was rejected. */
@@ -94,7 +94,7 @@ function ruleOfTokens(calls: Call[]): string {
   const token = tokenOf(last);
   const highest = maxBy(calls.slice(0, -1), tokenOf);
   if (!highest || token > tokenOf(highest))
-    return `Only a stale ${last.method} may be rejected, and no token higher than ${token} has been accepted.`;
+    return `The ${last.method} with token ${token} must be accepted, because no higher token has been accepted before it.`;
   if (token === tokenOf(highest))
     return 'A token that equals the highest token must be accepted, because it comes from the same lock holder.';
   const source = highest.method === 'read' ? ' in a read' : '';

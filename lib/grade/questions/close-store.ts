@@ -110,7 +110,7 @@ async function runSequence(
 function brokenRule(sender: Request['sender'], expectedFile: string | null): string {
   if (sender === 'your statement') {
     return expectedFile === null
-      ? 'Your statement must close the store unless a higher token has written to it.'
+      ? 'Your statement must close the store, unless an import with a higher token has already written to it.'
       : 'Your statement must change nothing if its token is stale.';
   }
   return expectedFile === null

@@ -130,7 +130,7 @@ function noteOnEqualPrices(changes: Row[]): string {
     ({ written_by, prices }) => written_by === 'scripts' && isEqual(prices, changes.at(-1)!.prices),
   );
   if (!match) return '';
-  return ` The login \`scripts\` wrote the same prices in entry ${match.entry}, but equal values don't show who wrote the current prices.`;
+  return ` In entry ${match.entry}, \`scripts\` wrote prices that match the current ones, but a match doesn't prove that it made the latest change.`;
 }
 
 function storeIn(row: Row): number {

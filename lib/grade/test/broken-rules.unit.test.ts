@@ -10,7 +10,7 @@ const MISTAKES: Record<string, [from: string, to: string, rule: RegExp][]> = {
     [
       '(token < this.highestToken)',
       '(`${token}` < `${this.highestToken}`)',
-      /^Only a stale.* no token higher than 10 /,
+      /^The \w+ with token 10 must be accepted/,
     ],
     [
       'this.highestToken = token;',
@@ -21,7 +21,7 @@ const MISTAKES: Record<string, [from: string, to: string, rule: RegExp][]> = {
     [
       'return false;',
       'return !(this.highestToken = token);',
-      /^A rejected request must change nothing.* token 2\./,
+      /^A rejected request must change nothing.* token 2 affected/,
     ],
     [
       "return { kind: 'rejected' };",
@@ -80,7 +80,7 @@ const MISTAKES: Record<string, [from: string, to: string, rule: RegExp][]> = {
     [
       'token < this.highestToken',
       'balance < this.balance',
-      /^Only a stale.* no token higher than 9 /,
+      /^The \w+ with token 9 must be accepted/,
     ],
     ['if (token', 'this.balance = balance; if (token', /^A rejected request must change nothing/],
     [
@@ -93,23 +93,27 @@ const MISTAKES: Record<string, [from: string, to: string, rule: RegExp][]> = {
     [
       'mayWork(): boolean {',
       'mayWork(): boolean { return true;',
-      /^The client must not work until it has been granted a lease\. On/,
+      /^The client must not do any work until it has been granted a lease\. On/,
     ],
     [
       'this.askedMs = this.clock.nowMs();',
       'this.askedMs = this.clock.nowMs(); this.granted();',
-      /^The client must not work until.* might still refuse/,
+      /^The client must not do any work until.* might still refuse/,
     ],
-    ['this.untilMs = 0;\n  }\n\n  may', '}\n\n  may', /^The client must not work after a refusal/],
+    [
+      'this.untilMs = 0;\n  }\n\n  may',
+      '}\n\n  may',
+      /^The client must not do any work after a refusal/,
+    ],
     [
       'this.askedMs + 10_000',
       'this.clock.nowMs() + 10_000',
-      /^The client must not work if its lease might have expired.* begun 19,998 ms ago/,
+      /^The client must not do any work if its lease might have expired.* begun 19,998 ms ago/,
     ],
     [
       'this.askedMs = this.clock.nowMs();',
       'this.askedMs = this.clock.nowMs(); if (this.untilMs) this.granted();',
-      /might have expired.* renewal doesn't count until/,
+      /might have expired.* can't rely on it until/,
     ],
     [
       'this.askedMs + 10_000',
@@ -119,7 +123,7 @@ const MISTAKES: Record<string, [from: string, to: string, rule: RegExp][]> = {
     [
       'this.askedMs = this.clock.nowMs();',
       'this.askedMs = this.clock.nowMs(); this.untilMs = 0;',
-      /^The client must be allowed to work.* doesn't end the lease/,
+      /^The client must be allowed to work.* while a renewal is pending/,
     ],
   ],
 };

@@ -23,7 +23,7 @@ export function findUnfinishedCall({ history }: Servers, endings: Endings): stri
     if (unawaited)
       return `${client} returns while its call to \`${unawaited}\` is still in progress. Put \`await\` before that call, so that the function doesn't continue too early.`;
     if (postponed)
-      return `${client} returns first and calls \`${postponed}\` only later, so its caller can't know whether the work gets done. Finish the work before you return, or throw an error.`;
+      return `${client} returns before it calls \`${postponed}\`, so its caller can't know whether the work gets done. Finish the work before you return, or throw an error.`;
     if (!thrown || history.some((each) => each.fails && each.client === client)) continue;
     return history.some(({ fails }) => fails)
       ? `${client}'s call throws ${quote(thrown.error)}, although none of its own requests has failed. One call's error must not stop other calls from working.`
@@ -118,7 +118,7 @@ function findUnsafeRetry(requests: PastRequest[]): string | undefined {
   const relocked = requests.findLastIndex(asksForLock);
   if (locks.length === 0 || relocked < 0) return undefined;
   if (requests.slice(relocked).some((each) => each.method === 'get')) return undefined;
-  return `${client} releases the lock before it retries \`${method}\`, and doesn't read the data again.`;
+  return `${client} releases the lock before it retries \`${method}\`, and doesn't read the data again. Another call may have changed the data in the meantime.`;
 }
 
 function findIgnoredError(
@@ -129,6 +129,6 @@ function findIgnoredError(
   if (ending?.thrown) return undefined;
   const continues = after.some(({ server }) => server !== 'lock');
   if (ending && !(continues && method === 'get'))
-    return `The error never reaches the caller, because ${client} returns after its \`${method}\` has failed. A call that gives up has to throw.`;
+    return `The error never reaches the caller, because ${client} returns after its \`${method}\` has failed. If your function can't finish its work, it has to throw an error.`;
   return continues ? `${client} continues although its \`${method}\` has failed.` : undefined;
 }

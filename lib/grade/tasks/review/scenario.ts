@@ -170,7 +170,7 @@ function findEarlyRelease(
     const advice =
       endings[client]?.thrown && method !== 'transaction'
         ? "This happens, for example, with `Promise.all`, which rejects at the first error and doesn't wait for the other requests."
-        : 'This happens, for example, if a `try` block returns a promise without `await`, because the `finally` block then runs at once.';
+        : 'This happens, for example, if a `try` block returns a promise without `await`, because the `finally` block then runs immediately.';
     if (method)
       return `${client} releases the lock while its call to \`${method}\` is still in progress. ${advice}`;
   }

@@ -628,7 +628,7 @@ describe('setPrice', () => {
             throw error;
           }
         },
-        /the database ends with the old price again/,
+        /the database has the old price again/,
       ],
       // If A's `set` fails, its `indexPrice` can take effect after the next call has succeeded,
       // so the index ends with A's price.

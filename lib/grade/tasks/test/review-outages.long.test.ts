@@ -396,7 +396,7 @@ describe('setPrice', () => {
       ],
       'leaving the retry to a timer': [
         resending(async (app, key) => setTimeout(() => lockedCopy(app, key).catch(ignore), 100)),
-        /A returns first and calls `indexPrice` only later/,
+        /A returns before it calls `indexPrice`/,
       ],
       'restoring the old price after the release': [
         async (app, key, price) => {
@@ -404,7 +404,7 @@ describe('setPrice', () => {
           await app.db.set(`price:${key}`, price);
           await onError(lockedCopy(app, key), () => app.db.set(`price:${key}`, old));
         },
-        /the database ends with the old price again/,
+        /the database has the old price again/,
       ],
     },
   );

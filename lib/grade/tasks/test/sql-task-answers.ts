@@ -279,12 +279,12 @@ const repair: Answers = {
     [`${JOINED} (store_id, file) WHERE ${BY_SCRIPTS}`, /returned store 93.*`importer`/],
     [
       `${JOINED} (store_id, prices) WHERE ${BY_SCRIPTS}`,
-      /returned store 96.*`importer`.*same prices/,
+      /returned store 96.*`importer`.*prices that match/,
     ],
     ...['file, prices', 'fence, prices', 'fence, upload, file, prices'].map(
       (columns): [string, RegExp] => [
         `${JOINED} (store_id, ${columns}) WHERE ${BY_SCRIPTS}`,
-        /returned store 98.*`admin`.*same prices/,
+        /returned store 98.*`admin`.*prices that match/,
       ],
     ),
     [

@@ -76,7 +76,7 @@ export const exercise4: Record<string, Answers> = {
       [
         'fence <= $1',
         'fence < $1',
-        'unless a higher token has written to it. In this run, your token is 2. After your statement, store 17 is open, but it should be closed',
+        'a higher token has already written to it. In this run, your token is 2. After your statement, store 17 is open, but it should be closed',
       ],
       [
         'WHERE p.fence <= $1',

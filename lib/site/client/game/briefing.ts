@@ -14,7 +14,7 @@ export function drawBriefing(level: Level, levels: ListedLevel[], isInLesson: bo
     onPage && heading(onPage, levels),
     !onPage && variants && switches(variants),
     !isIntroduced &&
-      `<p>${escape(story)}</p><p><strong>Your goal is to ${escape(goal)}.</strong>${isInLesson ? '' : ' Use the buttons to choose each step. The next steps are outlined.'}</p>`,
+      `<p>${escape(story)}</p><p><strong>Your goal is to ${escape(goal)}.</strong>${isInLesson ? '' : ' Use the buttons to choose each step. The steps that you can take next have a border.'}</p>`,
     parties(level),
   ];
   return typeset(parts.filter(Boolean).join(''));
