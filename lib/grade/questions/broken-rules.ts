@@ -72,7 +72,7 @@ export function holderRule({ calls, expected }: Mistake): string {
   const request = calls.slice(0, grant).findLast(({ method }) => method === 'asks')!;
   const age = words(calls.at(-1)!.atMs - request.atMs);
   return expected
-    ? `The client must be allowed to work while its lease is guaranteed to be valid. Its latest lease lasts 10,000 ms, and began at most ${age} ms ago.${isWaiting ? ' The current lease remains valid while a renewal is pending.' : ''}`
+    ? `The client must be allowed to work while its lease is guaranteed to be valid. Its latest lease lasts 10,000 ms, and began at most ${age} ms ago.${isWaiting ? " Requesting a renewal doesn't end the current lease." : ''}`
     : `The client must not do any work if its lease might have expired. Its latest lease lasts 10,000 ms, and may have begun ${age} ms ago.${isWaiting ? " The client has requested a renewal, but can't rely on it until it is granted." : ''}`;
 }
 

@@ -123,7 +123,7 @@ const MISTAKES: Record<string, [from: string, to: string, rule: RegExp][]> = {
     [
       'this.askedMs = this.clock.nowMs();',
       'this.askedMs = this.clock.nowMs(); this.untilMs = 0;',
-      /^The client must be allowed to work.* while a renewal is pending/,
+      /^The client must be allowed to work.* doesn't end the current lease/,
     ],
   ],
 };

@@ -21,13 +21,13 @@ export function findUnfinishedCall({ history }: Servers, endings: Endings): stri
   for (const client in endings) {
     const { thrown, unawaited, postponed } = endings[client];
     if (unawaited)
-      return `${client} returns while its call to \`${unawaited}\` is still in progress. Put \`await\` before that call, so that the function doesn't continue too early.`;
+      return `${client} returns while its call to \`${unawaited}\` is still in progress. Your function has to wait for that call to finish, so look for a missing \`await\`, or for an \`async\` callback that nothing waits for.`;
     if (postponed)
       return `${client} returns before it calls \`${postponed}\`, so its caller can't know whether the work gets done. Finish the work before you return, or throw an error.`;
     if (!thrown || history.some((each) => each.fails && each.client === client)) continue;
     return history.some(({ fails }) => fails)
       ? `${client}'s call throws ${quote(thrown.error)}, although none of its own requests has failed. One call's error must not stop other calls from working.`
-      : `${client}'s call throws ${quote(thrown.error)}, although no request has failed, so its work is left undone.`;
+      : `${client}'s call throws ${quote(thrown.error)}, although all the servers are available.`;
   }
   return undefined;
 }
@@ -65,7 +65,7 @@ export function findEndlessWait(
   if (waiting.length === 0) return undefined;
   const stuck = waiting.find(({ key }) => holders.get(key)! in endings);
   if (stuck)
-    return `${describeAbandonedLock(holders.get(stuck.key), stuck.key)}, so ${stuck.client} waits forever.`;
+    return `${describeAbandonedLock(holders.get(stuck.key), stuck.key)}, so ${stuck.client} is left waiting.`;
   const isWaiting = (name?: string): boolean => waiting.some(({ client }) => client === name);
   if (!waiting.every(({ key }) => isWaiting(holders.get(key)))) return undefined;
   const waits = waiting.map(

@@ -511,7 +511,7 @@ describe('reserve', () => {
             }
           });
         },
-        /The lock is busy.*although no request has failed/,
+        /The lock is busy.*although all the servers are available/,
       ],
       'records a failure in the database before it releases the lock': [
         async ({ locks, db }, product, quantity) => {

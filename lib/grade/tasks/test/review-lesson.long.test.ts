@@ -17,7 +17,7 @@ const FAULTS: Record<string, RegExp | undefined> = {
   'ts-task-login': /The refresh token `'r1'` is used twice/,
   'ts-task-report': undefined,
   'ts-task-points': /add up to a balance of 130, but the committed balance is 1[12]0\.$/,
-  'ts-task-stock': /without releasing `'lock:stock:tea'`, so B waits forever/,
+  'ts-task-stock': /without releasing `'lock:stock:tea'`, so B is left waiting/,
   'ts-task-price': /the database has \d and the search index has \d/,
   'ts-task-transfer': /the total of all balances has fallen by \d+\.$/,
   'ts-task-ticket': undefined,

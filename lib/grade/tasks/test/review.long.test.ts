@@ -300,7 +300,7 @@ describe('setPrice', () => {
           if (!(await polling(app, key, () => copy(app, key).then(() => true), 10)))
             throw new Error('busy');
         },
-        /throws `Error: busy`, although no request has failed/,
+        /throws `Error: busy`, although all the servers are available/,
       ],
       'not awaiting withLock': [notAwaiting, /its call to `withLock` is still in progress/],
       'saving the price under another key': [
