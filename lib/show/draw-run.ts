@@ -86,7 +86,7 @@ function layoutOf({ rows, columns }: Diagram, lanes: Lanes, look: RunLook): Layo
   if (!look.room) return { ...look, foldsColumns: false, scrolls: false };
   const { width, fontSize } = look.room;
   const spare = width - lanes.width - (look.times ? TIME_WIDTH : 0) - MIN_SENTENCE_EM * fontSize;
-  const padding = 2 * gutterOf(look) + 2;
+  const padding = 2 * gutterOf(look) + 4;
   const needed = sumBy(columns, (column) => {
     const words = heading(column).split(' ');
     const values = rows.map(({ storage }) => printable(String(storage?.[column] ?? '')));
@@ -98,8 +98,8 @@ function layoutOf({ rows, columns }: Diagram, lanes: Lanes, look: RunLook): Layo
   return { ...look, foldsColumns: needed > spare, scrolls: spare < 0 };
 }
 
-/** Returns the space on each side of a stored value, in px. It shrinks with the lanes' distance. */
-const gutterOf = ({ lane }: RunLook): number => Math.round(lane / 7);
+/** Returns the space on each side of a stored value, in px. A phone's narrow lanes get less. */
+const gutterOf = ({ lane }: RunLook): number => (lane < 40 ? 3 : 7);
 
 function headCells(diagram: Diagram, lanes: Lanes, look: Layout): string[] {
   const empty = '<td style="padding:0;border:0"></td>';
