@@ -105,6 +105,8 @@ export function testVerdicts(site: Site): void {
     await (await download).abort();
     await idle(puzzle);
     assert.match((await resultOf(puzzle))!, /^✓ Your design passes/);
+    const verdict = (await puzzle.getByText('Your design passes').boundingBox())!;
+    assert.ok(verdict.y >= 0, 'The verdict stays on the screen when the board disappears.');
 
     assert.match(await answer(puzzle, right.replace('>= replicas', '>= 2 - 1')), /^✗/);
     await type(puzzle, `while (true);\n${right}`);

@@ -10,6 +10,8 @@ const NOT_CHECKED = '? **Not checked.** Run the cell to check your design.';
 export class Design {
   /** Whether the cell says that its design hasn't been checked. */
   isUnchecked = false;
+  /** Whether the reader has asked for the next verdict, instead of only typing. */
+  isRequested = false;
   /** The result that was saved with the course, which belongs to the course's text. */
   private readonly courseResult: string;
 
@@ -43,6 +45,9 @@ export class Design {
     this.isUnchecked = false;
     const { cell, mark } = this;
     cell.show(result);
+    // Run is below the board, which is taller than the window and disappears when a design passes.
+    if (this.isRequested) cell.part('result').firstElementChild?.scrollIntoView({ block: 'nearest' });
+    this.isRequested = false;
     if (this.isPasted) return;
     if (result.passes) mark.save({ result: 'passed', message: '' });
     // A draft of an earlier release holds a whole model, whose ✓ has no record of a pass.

@@ -62,6 +62,8 @@ export class Session {
   /** Runs a cell. If the cell contains an answer, that answer's check runs too. */
   run(cell: Cell): void {
     if (cell !== this.target) this.interruptTask();
+    const design = this.designs.get(cell);
+    if (design) design.isRequested = true;
     // A cell above may have failed because a download did, so it is tried again.
     for (const above of this.cells.slice(0, cell.index)) {
       if (above.hasError && above !== this.running) this.sent.delete(above);
