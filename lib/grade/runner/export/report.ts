@@ -17,11 +17,10 @@ export function report(title: string, grade: NotebookGrade): Shown {
       prose('Every answer in the saved file still calls `notAttempted()`.'),
     );
   }
-  const rows = grade.questions.map(({ id, title, result, points, of, place }) => ({
+  const rows = grade.questions.map(({ id, title, result, points, of }) => ({
     question: `${id} ${title}`,
     result: `${RESULT_SYMBOLS[result]} ${result}`,
     points: `${points} of ${of}`,
-    'graded cell': place,
   }));
   // A broken import fails every answer, so questions that have the same remark share a paragraph.
   const byRemark = Object.entries(groupBy(grade.questions.filter(remarkOn), remarkOn));

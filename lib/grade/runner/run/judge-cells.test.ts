@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { scoreQuestions } from '../../score';
+import { placeOf } from '../cell-place';
 import { type Cell, EXERCISES, questionsOf } from '../cells';
 import { report } from '../export/report';
 import { judged } from '../test/judged';
@@ -78,8 +79,8 @@ test('a grade locates a cell by the heading above it, and keeps its number for p
     explain(question, { result: 'failed', message: 'Why.' }, cells, []),
   );
   const shown = report('a.ipynb', grade);
-  assert.match(shown.text, /^1\.1 .* 2nd code cell under 1\.1$/m);
-  assert.match(shown.text, /^1\.2 .* 1st code cell under `My <i>notes<\/i>`$/m);
+  assert.match(shown.text, /^question +result +points$/m);
+  assert.equal(placeOf(cells, 3), '2nd code cell under 1.1');
   assert.match(
     shown.text,
     /The 1st code cell under 1\.2 and the 1st code cell under `My .* each define/,

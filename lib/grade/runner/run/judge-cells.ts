@@ -77,8 +77,6 @@ export async function judgeCells(
 export interface Explained extends Pick<Verdict, 'result' | 'message'> {
   /** The number of the cell that was graded. Cells of all types are counted, starting from 1. */
   cell?: number;
-  /** Where a learner can find that cell, such as "1st code cell under 1.6". */
-  place?: string;
   /** A warning that the graded cell may not be the one that the learner intended. */
   note?: string;
 }
@@ -156,7 +154,6 @@ export function explain(
     message,
     ...(counted && { cell: counted.number }),
     ...(notes.length > 0 && { note: notes.join(' ') }),
-    ...(counted && { place: counted.place() }),
   };
 }
 
