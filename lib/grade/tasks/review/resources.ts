@@ -65,7 +65,7 @@ function send(
           : `${method}(${args.map((arg) => formatValue(arg, 1)).join(', ')})`,
       describeReply(reply) {
         if (!reply.isAvailable) return 'error';
-        return reply.value === undefined ? 'done' : formatValue(reply.value);
+        return reply.value === undefined && method !== 'get' ? 'done' : formatValue(reply.value);
       },
       isRejection: (reply) =>
         !reply.isAvailable || (method === 'tryAcquire' && reply.value === false),

@@ -485,4 +485,10 @@ describe('openTicket', () => {
     assert.match(text, /A acquire\('billing'\) → done \(A holds the lock\)/);
     assert.match(text, /A set\('ticket:billing:8', 'Hello'\) → error, 3 times in a row/);
   });
+
+  test('the drawing shows that a missing value reads as undefined', async () => {
+    const code = async ({ db }: App) => db.get('missing');
+    const { text } = await checks.checkTicket({ decision: 'approve', code });
+    assert.match(text, /get\('missing'\) → undefined/);
+  });
 });
