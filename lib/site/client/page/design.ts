@@ -46,7 +46,8 @@ export class Design {
     const { cell, mark } = this;
     cell.show(result);
     // Run is below the board, which is taller than the window and disappears when a design passes.
-    if (this.isRequested) cell.part('result').firstElementChild?.scrollIntoView({ block: 'nearest' });
+    if (this.isRequested)
+      cell.part('result').firstElementChild?.scrollIntoView({ block: 'nearest' });
     this.isRequested = false;
     if (this.isPasted) return;
     if (result.passes) mark.save({ result: 'passed', message: '' });
