@@ -44,7 +44,7 @@ export function runRollout(postgres: Database): Promise<Record<string, string>[]
 export function runRollout(
   postgres: Database,
   freeze: 'across stages',
-  names?: VersionNames,
+  names?: [before: string, after: string],
 ): Promise<Record<string, string>[]>;
 export async function runRollout(
   postgres: Database,
