@@ -1,4 +1,4 @@
-import { asItLooks, findInvisible } from '../../invisible';
+import { asItLooks, findInvisible } from '../../race/core/invisible';
 import { createShop, type Shop } from '../../real/importer/shop';
 import type { Database, Row } from '../../real/servers/database';
 import { startPostgres } from '../../real/servers/postgres';

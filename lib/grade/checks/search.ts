@@ -1,6 +1,6 @@
 // Runs the scenarios of a task or a question with `race`, and turns what it finds into a verdict.
 import mapValues from 'lodash/mapValues';
-import { isNoteOnInvisible } from '../../invisible';
+import { isNoteOnInvisible } from '../../race/core/invisible';
 import {
   race,
   RaceError,

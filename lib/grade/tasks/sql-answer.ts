@@ -1,5 +1,5 @@
 // Reads and runs a task's answer that is one SQL statement in a string.
-import { asItLooks } from '../../invisible';
+import { asItLooks } from '../../race/core/invisible';
 import type { Database, Queries, Row } from '../../real/servers/database';
 import { quote, quoteValue } from '../checks/message';
 import { UnreadableAnswer, type Verdict } from '../checks/question';

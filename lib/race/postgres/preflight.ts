@@ -1,5 +1,5 @@
 // The checks that come before the first reset. None of them changes the user's data.
-import { findInvisible } from '../../invisible';
+import { findInvisible } from '../core/invisible';
 import { RaceError } from '../core/errors';
 import { START_MS } from '../core/globals';
 import type { Scheduler } from '../core/resource';

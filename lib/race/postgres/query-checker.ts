@@ -1,5 +1,5 @@
 import type { QueryConfig } from 'pg';
-import { annotateSqlError } from '../../invisible';
+import { annotateSqlError } from '../core/invisible';
 import { shorten } from '../core/format';
 import type { Scheduler } from '../core/resource';
 import { DateWordFinder } from './date-words';

@@ -1,5 +1,5 @@
 import type { QueryConfig } from 'pg';
-import { annotateSqlError } from '../../invisible';
+import { annotateSqlError } from '../core/invisible';
 import { RaceError } from '../core/errors';
 import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';

@@ -1,6 +1,6 @@
 // Decides what the server is sent for each command of a client, and reads the client's reply from
 // the server's. Along the way it notes which keys and scripts belong to the current run.
-import { annotateLuaError } from '../../invisible';
+import { annotateLuaError } from '../core/invisible';
 import type { Reply, Scheduler } from '../core/resource';
 import { type Argument, Catalogue, isScript, type RawCommand, sha1 } from './commands';
 import { findExisting, parkKeys } from './keys';

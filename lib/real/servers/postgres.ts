@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import type { ClientBase } from 'pg';
-import { annotateSqlError } from '../../invisible';
+import { annotateSqlError } from '../../race/core/invisible';
 import type { Database, Queries } from './database';
 import { requireProgram } from './programs';
 import { isClosedToPostgres } from './postgres-user';

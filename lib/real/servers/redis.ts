@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { unlink } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { annotateLuaError } from '../../invisible';
+import { annotateLuaError } from '../../race/core/invisible';
 import { requireProgram } from './programs';
 import { startProxy } from './proxy';
 import { createPrivateDirectory, freePort, startServer } from './server';

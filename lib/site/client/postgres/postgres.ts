@@ -1,6 +1,6 @@
 // Replaces `real/servers/postgres.ts` on a page. It uses PGlite, which is PostgreSQL compiled to
 // WebAssembly. PGlite has one database and one connection, so each of our databases is a schema.
-import { annotateSqlError } from '../../../invisible';
+import { annotateSqlError } from '../../../race/core/invisible';
 import type { Database, Row } from '../../../real/servers/database';
 import type { PGlite } from '@electric-sql/pglite';
 import type { WorkerMessage } from '../worker/messages';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { asItLooks, findInvisible } from './invisible';
+import { asItLooks, findInvisible } from '../core/invisible';
 
 const SPACES = [...'\u00a0\u0085\u1680\u2002\u2003\u2007\u2009\u2028\u2029\u202f\u205f\u3000'];
 const ZERO_WIDTH = [...'\u00ad\u200b\u200c\u200d\u200e\u202a\u2060\ufeff\ufe0f\u{e0020}'];

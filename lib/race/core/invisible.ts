@@ -1,6 +1,6 @@
 // Finds the characters that pasting brings into SQL and Lua, such as a non-breaking space. They look
 // like a space or like nothing, but neither language treats them as whitespace. This module imports
-// nothing, so that every directory can use it.
+// nothing, so that the course's servers can use it without loading `race`.
 
 type Language = 'SQL' | 'Lua';
 
