@@ -192,8 +192,5 @@ export class JupyterLabPage {
       await panel.sessionContext.shutdown();
       panel.dispose();
     });
-    // A Launcher replaces the last tab a moment later, and could take the focus from the next notebook.
-    await this.page.waitForFunction(() => !window.jupyterapp.shell.isEmpty('main'));
-    await this.page.evaluate(() => new Promise((next) => window.requestAnimationFrame(next)));
   }
 }
