@@ -46,6 +46,8 @@ function optionsForFolder(name) {
   }
   // The course's layout would hide the file browser behind a Course panel that this folder may lack.
   const layout = createHash('sha256').update(folder).digest('hex').slice(0, 16);
-  const layouts = join(process.env.JUPYTER_CONFIG_DIR ?? '', 'lab/folders', layout);
-  return [`--ServerApp.root_dir=${folder}`, `--LabApp.workspaces_dir=${layouts}`];
+  // This is only a default, because JupyterLab refuses an option that the user also passes.
+  const { env } = process;
+  env.JUPYTERLAB_WORKSPACES_DIR ||= join(env.JUPYTER_CONFIG_DIR ?? '', 'lab/folders', layout);
+  return [`--ServerApp.root_dir=${folder}`];
 }

@@ -180,7 +180,7 @@ test("the tests' git trusts the repositories that the user trusts, and has no ot
 
 test('start --folder gives each folder its own layout, and warns if it lacks the library', (t) => {
   const scratch = Directory.scratch(t).write({
-    'bin/python': '#!/bin/sh\necho "$@"',
+    'bin/python': '#!/bin/sh\necho "layout=$JUPYTERLAB_WORKSPACES_DIR $@"',
     'course/lib/index.ts': '',
     'course/mine/a.ipynb': '',
     'outside/a.ipynb': '',
@@ -192,8 +192,9 @@ test('start --folder gives each folder its own layout, and warns if it lacks the
   );
   assert.deepEqual([course.stderr, mine.stderr], ['', '']);
   assert.match(outside.stderr, /can't import '..\/lib'/);
-  const layouts = [course, mine].map(({ stdout }) => /workspaces_dir=\S+/.exec(stdout)?.[0]);
+  const layouts = [course, mine].map(({ stdout }) => /layout=\S+/.exec(stdout)?.[0]);
   assert.notEqual(layouts[0], layouts[1]);
+  assert.doesNotMatch(course.stdout, /workspaces_dir/, 'The user may pass this option.');
 });
 
 test("bench doesn't take an option's value for the name of a benchmark", () => {
