@@ -8,14 +8,6 @@ import { KEYWORDS } from './time-keywords';
 const COUNTS_CHANGES = /^(INSERT|UPDATE|DELETE|MERGE)$/;
 const NEVER_CHANGES = /^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|SHOW)$/;
 
-const SAME_TIMESTAMP =
-  'In this run, a query may have tested a timestamp for equality. Simulated time stands still ' +
-  'between requests, so a write may have stored the same value again, which is rare on a real server. For ' +
-  "optimistic locking, use a version number, which doesn't depend on the clock.";
-const TIED_TIMESTAMPS =
-  'In this run, a query sorted by a timestamp. Simulated time stands still between requests, so ' +
-  'rows from different transactions may have tied in the ORDER BY, which is rare on a real server.';
-
 /** Whether a reply shows that its query changed no row and acquired no advisory lock. */
 export function changedNothing(effects: Effects, reply: Reply): boolean {
   if ('error' in reply) return true;
@@ -31,11 +23,4 @@ export function changedNothing(effects: Effects, reply: Reply): boolean {
 export function readsClock(effects: Effects): boolean {
   const callsKeyword = KEYWORDS.some((keyword) => effects.events.has(`call ${keyword}`));
   return effects.has('callsClock') || effects.hasTimeKeyword || callsKeyword;
-}
-
-/** Returns sentences about how equal values in these timestamp columns may have affected a run. */
-export function adviceOnTimestamps(effects: Effects, columns: { name: string }[]): string[] {
-  const has = (use: string): boolean =>
-    columns.some(({ name }) => effects.events.has(`${use} ${name}`));
-  return [...(has('compare') ? [SAME_TIMESTAMP] : []), ...(has('sort') ? [TIED_TIMESTAMPS] : [])];
 }

@@ -106,7 +106,9 @@ export async function describeRealClock(
     .map(({ statement }) => `\n  ${statement.replaceAll(/pg_catalog\.(?=\w+\()/g, '')}`)
     .filter((statement) => !analyse(statement).effects.realClock);
   const advice =
-    'To redefine the defaults, add these statements to { schema }. They alter the tables permanently, but outside race the new defaults still use the real clock.';
+    'To redefine the defaults, add the following statements to { schema }. Outside race, the new defaults ' +
+    `still use the real clock, but they depend on the schema ${sql.SCHEMA}, so dropping that schema ` +
+    'would drop them too. To undo the change, run the same statements outside race.';
   return (
     `These definitions read the real clock instead of the simulated one: ${names.join(', ')}. ` +
     "Redefine them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +

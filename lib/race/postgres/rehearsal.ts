@@ -1,8 +1,10 @@
 // Finds the tables whose rows the user's SQL would destroy, by running it and then rolling back.
 import type { DatabaseError } from 'pg';
+import type { ParsedStatement } from './parser';
 import type { Script } from './preflight';
 import { advance, type Sequence } from './restore';
 import type { Session } from './session';
+import { affectsNoRow, mayLoseRows, namesAsTarget } from './skipped-statements';
 import { COPIES, SCHEMA } from './sql';
 import { analyse } from './statements';
 import type { StoredCode } from './stored-code';
@@ -13,29 +15,47 @@ export const FEW_ROWS = 100;
 /** Another session may have locked something that the scripts don't need, so we wait only briefly. */
 export const BRIEFLY = 'SET LOCAL lock_timeout = 100';
 
+const LOCK_NOT_AVAILABLE = '55P03';
+
 /** Statements such as TRUNCATE and DROP COLUMN don't count rows, but they change the `version`. */
 const FIND_TABLES = `
-  SELECT oid::text, oid::regclass::text AS name, relnamespace::regnamespace::text AS schema,
-    concat(relfilenode, ARRAY(SELECT attnum FROM pg_attribute WHERE attrelid = oid AND attisdropped)) AS version,
+  SELECT oid::text, oid::regclass::text AS name, relname::text, relnamespace::regnamespace::text AS schema,
+    concat(CASE relkind WHEN 'r' THEN relfilenode END, relispopulated,
+      ARRAY(SELECT attnum FROM pg_attribute WHERE attrelid = oid AND attisdropped)) AS version,
     (pg_stat_get_xact_tuples_deleted(oid) + pg_stat_get_xact_tuples_updated(oid))::text AS changes,
-    row_security_active(oid)::text AS "hasPolicy"
-  FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't'`;
+    pg_stat_get_xact_tuples_inserted(oid)::text AS inserts, row_security_active(oid)::text AS "hasPolicy"
+  FROM pg_class WHERE oid >= 16384 AND relpersistence <> 't'
+    AND (relkind = 'r' OR relkind = 'm' AND relnamespace::regnamespace::text ~ '^${COPIES}')`;
 
-export type Table = Record<'oid' | 'name' | 'schema' | 'version' | 'changes' | 'hasPolicy', string>;
+export type Table = Record<
+  'oid' | 'name' | 'relname' | 'schema' | 'version' | 'changes' | 'inserts' | 'hasPolicy',
+  string
+>;
 
 export interface Loss {
-  /** The user's tables that would lose rows. It is empty if they lose at most `FEW_ROWS` in all. */
+  /** The user's tables that may lose rows. It is empty if they lose at most `FEW_ROWS` in all. */
   tables: Table[];
-  /** The scripts would also destroy copies. */
-  includesCopies?: boolean;
-  /** Says why the scripts can't be rehearsed. In that case, every table counts as lost. */
-  obstacle?: DatabaseError;
+  /** Those of `tables` whose loss we have seen or read in the scripts. */
+  damaged: Table[];
+  /** The tables into which the scripts insert rows. `inserts` says how many. */
+  filled: Table[];
+  filledFromEmpty: Table[];
+  /** The schemas in which the scripts would destroy copies. */
+  schemasOfCopies: string[];
+  /** Says why the rehearsal is incomplete. In that case, every table may lose rows. */
+  obstacle?: string;
+}
+
+/** Why some statements couldn't be rehearsed, and the code that they would have run. */
+interface Obstacle {
+  reason: string;
+  code: string;
 }
 
 /** Finds out what the scripts would delete or overwrite, without changing the database. */
 export class Rehearsal {
   constructor(
-    private readonly scripts: Script[],
+    readonly scripts: Script[],
     private readonly storedCode: StoredCode,
     private readonly session: Session,
   ) {}
@@ -48,72 +68,134 @@ export class Rehearsal {
   /** @param sequences the current state of the sequences, which a rollback alone wouldn't restore */
   async findLoss(sequences: Sequence[]): Promise<Loss> {
     const before = await this.session.rows<Table>(FIND_TABLES);
-    const after = new Map<string, Table>();
-    let obstacle: Loss['obstacle'];
-    try {
-      await this.#runScripts(sequences);
-      for (const table of await this.session.rows<Table>(FIND_TABLES)) after.set(table.oid, table);
-    } catch (error) {
-      obstacle = error as DatabaseError;
-    }
+    const obstacle = await this.#runScripts(sequences);
+    // The scripts may have changed the role or the search path, which would change the tables' descriptions.
+    await this.session.rows('RESET SESSION AUTHORIZATION; RESET ROLE; RESET search_path');
+    const after = await this.session.rows<Table>(FIND_TABLES);
     // This rolls back, and also removes the advisory locks and prepared statements of the scripts.
     await this.session.discard();
     for (const each of sequences) await this.session.errorCodeOf(`${BRIEFLY}; ${advance(each)}`);
 
-    const changesIn = ({ oid, version }: Table): number =>
-      after.get(oid)?.version === version ? Number(after.get(oid)!.changes) : Infinity;
-    const changed = before.filter((table) => changesIn(table) > 0);
-    const tables = changed.filter(({ schema }) => !schema.startsWith(SCHEMA));
+    const byOid = new Map(after.map((table) => [table.oid, table]));
+    const byName = new Map(after.map((table) => [table.name, table]));
+    const changesIn = ({ oid, version, relname }: Table): number => {
+      const isNamed = obstacle && namesAsTarget(obstacle.code, relname);
+      return byOid.get(oid)?.version === version && !isNamed
+        ? Number(byOid.get(oid)!.changes)
+        : Infinity;
+    };
+    const all = before
+      .filter(({ schema }) => !schema.startsWith(SCHEMA))
+      .map((table) => ({ ...table, inserts: byName.get(table.name)?.inserts ?? '0' }));
+    const filled = all.filter(({ inserts }) => inserts !== '0');
+    const filledFromEmpty = await this.#keep(filled, (rows) => rows === 0);
+    // Truncating an empty table doesn't change it, so restoring must leave its later rows alone.
+    const changed = await this.#keep(
+      all.filter((table) => changesIn(table) > 0),
+      (rows, { inserts }) => rows > 0 || inserts !== '0',
+    );
+    const damaged = (await this.#losesMany(changed, changesIn)) ? changed : [];
+    const mayLoseAll = obstacle && (await this.#losesMany(all, () => Infinity));
+    const lostCopies = before.filter(
+      ({ schema, oid, version }) => schema.startsWith(COPIES) && !isIntact(byOid.get(oid), version),
+    );
     return {
-      tables: (await this.#losesMany(tables, changesIn)) ? tables : [],
-      includesCopies: !obstacle && changed.some(({ schema }) => schema.startsWith(COPIES)),
-      obstacle,
+      tables: mayLoseAll ? all : damaged,
+      damaged,
+      filled,
+      filledFromEmpty,
+      schemasOfCopies: lostCopies.map(({ schema }) => schema),
+      obstacle: obstacle?.reason,
     };
   }
 
-  async #runScripts(sequences: Sequence[]): Promise<void> {
+  /** Returns whether the scripts insert at least half as many rows as a table has, as they do if it holds their own seed. */
+  async isRefilled(table: Table): Promise<boolean> {
+    const maxRows = 2 * Number(table.inserts);
+    return (await this.#countRows(table, maxRows + 1)) <= maxRows;
+  }
+
+  /** Leaves a transaction open, in which every statement has run that is able to run in one. */
+  async #runScripts(sequences: Sequence[]): Promise<Obstacle | undefined> {
     const { scripts, storedCode, session } = this;
-    const statements = scripts.flatMap(({ text }) => analyse(text).statements);
+    const statements = scripts
+      .flatMap(({ text }) => analyse(text).statements)
+      .filter(({ type }) => !/^(Transaction|Vacuum)Stmt$/.test(type));
+    const codeOf = ({ text }: ParsedStatement): string =>
+      [text, ...storedCode.sourcesReachedFrom(analyse(text).effects)].join(';');
     const events = scripts.flatMap(({ text }) => [
       ...storedCode.reachedFrom(analyse(text).effects).events,
     ]);
-    if (events.some((event) => event.startsWith('call dblink'))) {
-      throw new Error("a rollback doesn't undo dblink");
-    }
     const [{ track_counts }] = await session.rows('SHOW track_counts');
-    if (track_counts === 'off') throw new Error('track_counts is off');
+    const hindrance = events.some((event) => event.startsWith('call dblink'))
+      ? "a rollback doesn't undo dblink"
+      : track_counts === 'off' && 'track_counts is off';
+    if (hindrance) return { reason: hindrance, code: statements.map(codeOf).join(';') };
 
     await session.rows(`BEGIN; ${BRIEFLY}`);
     // A rollback doesn't undo nextval, unless ALTER has replaced the sequence. Only its owner can do that.
     for (const { name, increment } of sequences) {
-      const alter = `SAVEPOINT s; ALTER SEQUENCE ${name} INCREMENT ${increment}; RELEASE s`;
-      if (await session.errorCodeOf(alter)) await session.rows('ROLLBACK TO s; RELEASE s');
+      await this.#attempt(`ALTER SEQUENCE ${name} INCREMENT ${increment}`);
     }
     await session.rows('RESET lock_timeout');
-    for (const { type, text } of statements) {
-      if (!/^(Transaction|Vacuum)Stmt$/.test(type)) await session.rows(analyse(text).simulatedText);
+    let reason: string | undefined;
+    let isUncertain = false;
+    const skipped: string[] = [];
+    let failure: DatabaseError | undefined;
+    for (const statement of [
+      ...statements,
+      ...analyse('SET CONSTRAINTS ALL IMMEDIATE').statements,
+    ]) {
+      // After one wait for a lock has timed out, every other statement might wait for as long.
+      if (failure?.code !== LOCK_NOT_AVAILABLE) {
+        failure = await this.#attempt(analyse(statement.text).simulatedText);
+      }
+      if (failure && !affectsNoRow(statement)) {
+        reason ??= failure.message;
+        skipped.push(codeOf(statement));
+      }
+      // After a failed INSERT, for example, a later DELETE may select fewer rows than it really will.
+      if (reason && mayLoseRows(statement, codeOf(statement))) isUncertain = true;
     }
-    await session.rows('SET CONSTRAINTS ALL IMMEDIATE');
+    return isUncertain ? { reason: reason!, code: skipped.join(';') } : undefined;
+  }
+
+  /** Runs a statement without endangering the transaction, and returns its error. */
+  async #attempt(statement: string): Promise<DatabaseError | undefined> {
+    const reply = await this.session.send({ text: `SAVEPOINT s; ${statement}\n; RELEASE s` });
+    if ('value' in reply) return undefined;
+    await this.session.rows('ROLLBACK TO s; RELEASE s');
+    return reply.error as DatabaseError;
+  }
+
+  async #keep(tables: Table[], test: (rows: number, table: Table) => boolean): Promise<Table[]> {
+    const kept: Table[] = [];
+    for (const table of tables) if (test(await this.#countRows(table, 1), table)) kept.push(table);
+    return kept;
   }
 
   async #losesMany(tables: Table[], changesIn: (table: Table) => number): Promise<boolean> {
     let lost = 0;
     for (const table of tables) {
-      lost += Math.min(changesIn(table), await this.#countRows(table));
+      lost += Math.min(changesIn(table), await this.#countRows(table, FEW_ROWS + 1));
       if (lost > FEW_ROWS) return true;
     }
     return false;
   }
 
   /** A table whose rows we can't all see counts as large, unless its file is empty. */
-  async #countRows({ oid, name, hasPolicy }: Table): Promise<number> {
+  async #countRows({ oid, name, hasPolicy }: Table, limit: number): Promise<number> {
     const count = (query: string): Promise<number | undefined> =>
-      this.session.rows(`${BRIEFLY}; ${query}`).then(
-        (rows) => rows.length,
+      this.session.rows(`${BRIEFLY}; SELECT count(*)::text FROM (${query}) AS rows`).then(
+        ([row]) => Number(row.count),
         () => undefined,
       );
     if ((await count(`SELECT WHERE pg_relation_size(${oid}) > 0`)) === 0) return 0;
     if (hasPolicy === 'true') return Infinity;
-    return (await count(`SELECT FROM ONLY ${name} LIMIT ${FEW_ROWS + 1}`)) ?? Infinity;
+    return (await count(`SELECT FROM ONLY ${name} LIMIT ${limit}`)) ?? Infinity;
   }
+}
+
+function isIntact(after: Table | undefined, version: string): boolean {
+  return after?.version === version && after.changes === '0';
 }

@@ -1,27 +1,37 @@
 // Describes the tables and sequences of a copy, and writes the SQL that restores them.
 import { quoteLiteral } from './parser';
+import type { Loss, Table } from './rehearsal';
+import { MAY_REPLACE } from './restore-function';
 import type { Session } from './session';
 import { SCHEMA } from './sql';
 
-/** Restoring a table empties it first, so the tables that refer to it have to be copied too. */
+const rootOf = (oid: string): string => `coalesce(pg_partition_root(${oid})::oid, ${oid})`;
+
+/**
+ * Besides the tables $1, a copy has two kinds of table into which the scripts only insert. An update
+ * may have moved rows into another partition ($2), and the rows that are put into an empty table
+ * ($3) may refer to rows that restoring removes.
+ */
 const FIND_SOURCES = `
   WITH RECURSIVE needed (oid) AS (SELECT unnest($1::oid[]) UNION SELECT child FROM needed JOIN (
-    SELECT confrelid, conrelid FROM pg_constraint UNION ALL SELECT inhparent, inhrelid FROM pg_inherits
-  ) AS edges (parent, child) ON parent = oid)
+    SELECT ${rootOf('filled')}, filled FROM unnest($2::oid[]) AS filled
+    UNION ALL SELECT ${rootOf('confrelid')}, conrelid FROM pg_constraint WHERE conrelid = ANY ($3::oid[])
+  ) AS edges (parent, child) ON parent = ${rootOf('oid')})
   SELECT json_build_object('name', format('%s.%I', relnamespace::regnamespace, relname),
-    'oid', oid::text, 'hasRows', relkind <> 'p', 'hasPolicy', row_security_active(oid),
-    'isOwned', pg_has_role(relowner, 'USAGE'),
+    'oid', oid::text, 'hasPolicy', row_security_active(oid),
+    'isOwned', pg_has_role(relowner, 'USAGE')
+      AND NOT EXISTS (SELECT FROM pg_constraint WHERE confrelid = c.oid AND NOT (${MAY_REPLACE})),
     'columns', ARRAY(SELECT json_build_array(quote_ident(attname), format_type(atttypid, atttypmod))
       FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
-      ORDER BY attnum),
-    'triggers', ARRAY(SELECT json_build_array(quote_ident(tgname), tgenabled = 'A') FROM pg_trigger
-      WHERE tgrelid = c.oid AND NOT tgisinternal AND tgenabled IN ('O', 'A')))::text AS json
-  FROM needed JOIN pg_class AS c USING (oid) WHERE relpersistence <> 't' ORDER BY oid`;
+      ORDER BY attnum))::text AS json
+  FROM needed JOIN pg_class AS c USING (oid) ORDER BY oid`;
 
 const FIND_SEQUENCES = `
   SELECT format('%s.%I', relnamespace::regnamespace, relname) AS name, seqincrement::text AS increment,
-    array_to_string(ARRAY(SELECT refobjid FROM pg_depend WHERE objid = c.oid AND refclassid = c.tableoid
-      UNION SELECT adrelid FROM pg_attrdef JOIN pg_depend ON objid = oid WHERE refobjid = c.oid), ',') AS users
+    array_to_string(ARRAY(SELECT coalesce(relid::oid, owner) FROM (
+      SELECT refobjid FROM pg_depend WHERE objid = c.oid AND refclassid = c.tableoid
+      UNION SELECT adrelid FROM pg_attrdef JOIN pg_depend ON objid = oid WHERE refobjid = c.oid
+    ) AS owners (owner) LEFT JOIN pg_partition_tree(owner) ON isleaf), ',') AS users
   FROM pg_sequence JOIN pg_class AS c ON oid = seqrelid
   WHERE relpersistence <> 't' AND relnamespace <> '${SCHEMA}'::regnamespace
     AND has_sequence_privilege(seqrelid, 'UPDATE')`;
@@ -29,22 +39,21 @@ const FIND_SEQUENCES = `
 export interface Source {
   name: string;
   oid: string;
-  /** It is false for a partitioned table, whose rows are in its partitions. */
-  hasRows: boolean;
   hasPolicy: boolean;
+  /** The role owns the table, and the foreign keys that refer to it. */
   isOwned: boolean;
   columns: [name: string, type: string][];
-  triggers: [name: string, firesAlways: boolean][];
 }
 
-/** `users` has the oids of the tables that own the sequence or have it in a default. */
+/** `users` has the oids of the tables, or their partitions, that own the sequence or have it in a default. */
 export type Sequence = Record<'name' | 'increment' | 'users' | 'last' | 'isCalled', string>;
 
-/** Describes some tables, and all the tables that refer to them. */
-export async function findSources(tables: { oid: string }[], session: Session): Promise<Source[]> {
+/** Describes the tables that belong in a copy. */
+export async function findSources(loss: Loss, session: Session): Promise<Source[]> {
   // With this search path, the names of the user's types include their schema.
   await session.rows('SET search_path = pg_catalog');
-  const values = [tables.map(({ oid }) => oid)];
+  const oidsOf = (tables: Table[]): string[] => tables.map(({ oid }) => oid);
+  const values = [loss.tables, loss.filled, loss.filledFromEmpty].map(oidsOf);
   const rows = await session.rows<{ json: string }>({ text: FIND_SOURCES, values });
   await session.rows('RESET search_path');
   return rows.map(({ json }) => JSON.parse(json));
@@ -72,46 +81,38 @@ function setBack({ name, last, isCalled }: Sequence): string {
 }
 
 /**
- * Returns the SQL that restores a copy. It never empties a table whose copy may be incomplete.
+ * Returns the SQL that inserts the rows of a copy and restores the sequences.
  *
- * @param isWhole every table that refers to the sources could be read, and so is among them
  * @param rows a query's FROM and WHERE clauses, which select the rows of this copy
  */
-export function restoreOf(
-  sources: Source[],
-  isWhole: boolean,
-  sequences: Sequence[],
-  rows: string,
-): string {
-  const complete = sources.filter(({ hasPolicy }) => !hasPolicy);
-  const mayEmptyPartitions = isWhole && complete.length === sources.length;
-  const tables = complete.flatMap(({ name, hasRows }) =>
-    hasRows ? `ONLY ${name}` : mayEmptyPartitions ? name : [],
-  );
-  const switchTriggers = (verbOf: (firesAlways: boolean) => string): string[] =>
-    sources.flatMap(({ name, triggers }) =>
-      triggers.map(([own, always]) => `ALTER TABLE ONLY ${name} ${verbOf(always)} TRIGGER ${own}`),
-    );
+export function restoreOf(sources: Source[], sequences: Sequence[], rows: string): string {
   const inserts = sources
-    .filter(({ hasRows, columns }) => hasRows && columns.length > 0)
-    .map(({ name, columns, hasPolicy }, index) => {
-      const values = columns.map(([, type], i) => `cells[${i + 1}]::${type}`);
-      return `t${index} AS (INSERT INTO ${name} (${columns.map(([column]) => column)})
-        OVERRIDING SYSTEM VALUE SELECT ${values} ${rows} AND name = ${quoteLiteral(name)}
-        ${hasPolicy ? 'ON CONFLICT DO NOTHING' : ''})`;
-    });
-  // TRUNCATE fails if a table without a copy refers to these, but the user can then empty them first.
-  const anyRow = tables.map((table) => `SELECT FROM ${table}`).join(' UNION ALL ');
-  const empty = `BEGIN IF EXISTS (${anyRow}) THEN TRUNCATE ${tables}; END IF; END`;
+    .filter(({ columns }) => columns.length > 0)
+    .map((source, index) => `t${index} AS (${insertOf(source, rows)})`);
   const isCovered = ({ users }: Sequence): boolean =>
-    users.split(',').every((user) => complete.some(({ oid }) => oid === user));
+    users
+      .split(',')
+      .every((user) => sources.some(({ oid, hasPolicy }) => oid === user && !hasPolicy));
   return [
-    ...switchTriggers(() => 'DISABLE'),
-    ...(tables.length > 0 ? [`DO ${quoteLiteral(empty)}`] : []),
     // One statement inserts all the rows, so that the order of the foreign keys doesn't matter.
-    `WITH ${inserts.join(',\n')} SELECT`,
-    'SET CONSTRAINTS ALL IMMEDIATE',
-    ...switchTriggers((firesAlways) => (firesAlways ? 'ENABLE ALWAYS' : 'ENABLE')),
+    inserts.length > 0 ? `WITH ${inserts.join(',\n')} SELECT` : '',
     ...sequences.map((sequence) => (isCovered(sequence) ? setBack : advance)(sequence)),
   ].join(';\n');
+}
+
+/** A table with hidden rows isn't emptied first, so it only gets the copied rows that it lacks. */
+function insertOf({ name, columns, hasPolicy }: Source, rows: string): string {
+  const values = columns.map(([, type], index) => `cells[${index + 1}]::${type}`);
+  const insert = `INSERT INTO ${name} (${columns.map(([column]) => column)})
+    OVERRIDING SYSTEM VALUE SELECT ${values}`;
+  const copied = `${rows} AND name = ${quoteLiteral(name)}`;
+  if (!hasPolicy) return `${insert} ${copied}`;
+  // We compare the values as text, because some types have no equality operator.
+  return `${insert} FROM (SELECT ARRAY[${values.map((value) => `${value}::text`)}] AS cells ${copied}
+    EXCEPT ALL SELECT ${cellsOf(columns)} FROM ONLY ${name}) AS missing ON CONFLICT DO NOTHING`;
+}
+
+/** Returns an expression that turns a row into an array of text. */
+export function cellsOf(columns: Source['columns']): string {
+  return `ARRAY[${columns.map(([column]) => `${column}::text`)}]::text[]`;
 }

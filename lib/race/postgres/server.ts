@@ -5,11 +5,12 @@ import { ConnectionLost } from '../core/faults';
 import { shorten } from '../core/format';
 import { START_MS } from '../core/globals';
 import type { Inspector, ReadLog, Reply, Scheduler, Uncommitted } from '../core/resource';
-import { adviceOnTimestamps, readsClock } from './changes';
+import { changedNothing, readsClock } from './changes';
 import type { Connection } from './client';
 import { Contents } from './contents';
-import { copyData } from './copies';
-import { Effects } from './effects';
+import { type Protection, protectData } from './copies';
+import { CopyStore } from './copy-store';
+import type { Effects } from './effects';
 import { PostgresInspector } from './inspector';
 import { Monitor } from './monitor';
 import { loadParser } from './parser';
@@ -20,6 +21,7 @@ import { type Answer, type Driver, type Result, Session } from './session';
 import * as sql from './sql';
 import { analyse } from './statements';
 import { StoredCode } from './stored-code';
+import { Ties } from './ties';
 import { type QueryOnConnection, statementOf, UncommittedQuery } from './uncommitted';
 
 export interface PostgresOptions {
@@ -64,7 +66,7 @@ export class PostgresServer {
   #monitor!: Monitor;
   #contents!: Contents;
   #checker!: QueryChecker;
-  #afterLastRun: Awaited<ReturnType<typeof copyData>> = undefined;
+  #protection?: Protection;
   #settings: Record<string, string> = {};
   readonly #sessions: Session[] = [];
   readonly #spare: Session[] = [];
@@ -74,12 +76,13 @@ export class PostgresServer {
   #linksOfRun: Link[] = [];
   /** The query of the current run whose commit is slow. */
   #uncommitted?: UncommittedQuery;
-  /** What the queries of the current run do, including those of the properties. */
-  #effectsOfRun = new Effects();
+  /** Follows the queries of the current run, including those of the properties. */
+  #ties = new Ties();
   /** The names of the columns that hold timestamps. */
   #timestamps: { name: string }[] = [];
   #clockMs = START_MS;
   #hasClock = false;
+  #hidesCopies = false;
   #hasBeenReset = false;
   #isClosed = false;
 
@@ -110,9 +113,14 @@ export class PostgresServer {
       const problem =
         !this.options.allowRealTime && (await describeRealClock(storedCode, this.#observer));
       if (problem) throw new RaceError(problem);
+      const store = await CopyStore.open(this.#admin);
+      const listsViews = ({ text }: Script): boolean =>
+        storedCode.reachedFrom(analyse(text).effects).events.has('use pg_matviews');
+      this.#hidesCopies = this.#scripts().some(listsViews);
+      if (this.#hidesCopies) await this.#admin.rows(sql.HIDE_COPIES);
       if (this.options.disposable) return;
       const rehearsal = new Rehearsal(this.#scripts(), storedCode, this.#observer);
-      this.#afterLastRun = await copyData(rehearsal, this.#observer);
+      this.#protection = await protectData(rehearsal, store);
     } catch (error) {
       await this.close();
       throw error;
@@ -127,10 +135,11 @@ export class PostgresServer {
     for (const { name, text } of this.#scripts()) {
       await explain(name, this.#observer.rows(await this.#prepare(this.#observer, { text })), text);
     }
+    await this.#protection?.afterReset();
     if (!this.#hasBeenReset) await this.#readStoredCode();
     this.#hasBeenReset = true;
     this.#linksOfRun = [];
-    this.#effectsOfRun = new Effects();
+    this.#ties = new Ties();
     this.#uncommitted = undefined;
     this.#contents.startRun();
   }
@@ -142,8 +151,9 @@ export class PostgresServer {
     // Each of these may fail because the server is gone, and the rest still has to be closed.
     if (this.#hasClock) await this.#monitor.cancelAll().catch(() => {});
     await Promise.allSettled(others.map((session) => session.end()));
-    if (this.#hasBeenReset && this.#afterLastRun)
-      await this.#afterLastRun(this.#admin).catch(() => {});
+    await this.#protection?.afterReset().catch(() => {}); // The first reset may have failed halfway.
+    if (this.#hasBeenReset) await this.#protection?.afterLastRun().catch(() => {});
+    if (this.#hidesCopies) await this.#admin.rows(sql.UNHIDE_COPIES).catch(() => {});
     if (this.#hasClock) await this.#admin.rows(sql.DROP_CLOCK).catch(() => {});
     await this.#admin?.discard().catch(() => {}); // frees the database for the next search at once
     await this.#admin?.end();
@@ -192,7 +202,7 @@ export class PostgresServer {
       send: async (query, answer) => {
         await this.#checker.refuseUnsupported(query);
         const reply = await this.#observe(await this.#prepare(this.#observer, query));
-        this.#contents.observe(query.text, this.effectsOf(query.text), reply);
+        this.#noteReply(this.#observer, query, reply);
         answer(reply);
       },
       isLocal: () => false,
@@ -230,7 +240,7 @@ export class PostgresServer {
 
   /** Returns sentences about how the simulated clock may have caused the failure of this run. */
   advise(): string[] {
-    return adviceOnTimestamps(this.#effectsOfRun, this.#timestamps);
+    return this.#ties.advise(this.#timestamps);
   }
 
   /** BEGIN takes neither a snapshot nor a lock. It fixes now(), which matters once time has passed. */
@@ -309,7 +319,7 @@ export class PostgresServer {
       this.#monitor.start(session, prepared, (reply) => {
         if ('value' in reply) this.#checker.checkAccepted(query);
         else this.#checker.checkRejected(query, reply.error);
-        this.#contents.observe(query.text, this.effectsOf(query.text), reply);
+        this.#noteReply(session, query, reply);
         answer(link.isClosed ? { error: new ConnectionLost() } : reply);
       }),
     );
@@ -317,11 +327,17 @@ export class PostgresServer {
     await this.#releaseClosed();
   }
 
+  #noteReply(session: Session, { text }: QueryConfig, reply: Reply<Result>): void {
+    const effects = this.effectsOf(text);
+    this.#contents.observe(text, effects, reply);
+    const hasWritten = effects.has('writes') && !changedNothing(effects, reply);
+    this.#ties.observe(effects, [this.#clockMs, session.nowMs ?? START_MS], hasWritten);
+  }
+
   /** Makes a query see the simulated time. */
   async #prepare(session: Session, query: QueryConfig): Promise<QueryConfig> {
     await this.#setClock();
     const effects = this.effectsOf(query.text);
-    this.#effectsOfRun.include(effects);
     this.hasReadClock ||= readsClock(effects) && query.text !== this.options.schema;
     // Within a transaction, now() remains the time at which the transaction began.
     if (session.status === 'I' && (session.nowMs ?? START_MS) !== this.#clockMs) {

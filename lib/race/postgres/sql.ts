@@ -101,6 +101,12 @@ export function createClock(hasUuidv7: boolean): string {
   ].join(';');
 }
 
+/** Stands before the real pg_matviews in the search path, so that a loop over it leaves the copies alone. */
+export const HIDE_COPIES = `CREATE OR REPLACE VIEW ${SCHEMA}.pg_matviews AS
+  SELECT * FROM pg_catalog.pg_matviews WHERE schemaname !~ '^${COPIES}';
+  GRANT SELECT ON ${SCHEMA}.pg_matviews TO PUBLIC`;
+export const UNHIDE_COPIES = `DROP VIEW IF EXISTS ${SCHEMA}.pg_matviews`;
+
 /** There is no CASCADE, so if a column's default uses the clock, this fails and drops nothing. */
 export const DROP_CLOCK = [
   ...[...CLOCK_FUNCTIONS, ...UUID_FUNCTIONS].map(
@@ -122,7 +128,7 @@ export const FIND_DEFINITIONS = `
     UNION ALL SELECT typname::text, 'write', 0, 'SELECT ' || pg_get_expr(typdefaultbin, 0)
       FROM pg_type WHERE oid >= 16384 AND typdefaultbin IS NOT NULL
     UNION ALL SELECT ev_class::regclass::text, CASE ev_type WHEN '1' THEN 'use' ELSE 'write' END, ev_class, pg_get_ruledef(oid)
-      FROM pg_rewrite WHERE oid >= 16384
+      FROM pg_rewrite WHERE oid >= 16384 AND ev_class IN (SELECT oid FROM pg_class WHERE ${isUsers('relnamespace')})
     UNION ALL SELECT conname::text, 'write', conrelid, 'SELECT ' || pg_get_expr(conbin, conrelid)
       FROM pg_constraint WHERE oid >= 16384 AND conbin IS NOT NULL
     UNION ALL SELECT polname::text, 'use', polrelid,

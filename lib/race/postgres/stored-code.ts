@@ -8,6 +8,7 @@ interface Definition {
   name: string;
   /** What makes the code run, in the form of `Effects.events`. */
   event: string;
+  source: string;
   effects: Effects;
 }
 
@@ -35,7 +36,7 @@ export class StoredCode {
         const [statement] = parseSql(source) ?? [];
         const effects = statement ? effectsOfCode(statement) : new Effects();
         if (!statement) effects.add('isOpaque', 'reads');
-        return { name, event, effects };
+        return { name, event, source, effects };
       }),
     );
   }
@@ -75,5 +76,11 @@ export class StoredCode {
     return this.definitions
       .filter(({ event, effects }) => events.has(event) && effects.has(trait))
       .map(({ name }) => name);
+  }
+
+  /** Returns the text of the definitions that a query can reach. */
+  sourcesReachedFrom(own: Effects): string[] {
+    const { events } = this.reachedFrom(own);
+    return this.definitions.filter(({ event }) => events.has(event)).map(({ source }) => source);
   }
 }

@@ -1,9 +1,12 @@
 // Rows that a reset would destroy are copied first, and the copy can be restored.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { after, before, test, type TestContext } from 'node:test';
-import { onPostgres, type PostgresOptions, race } from '..';
+import { onPostgres } from '..';
 import { type Database, startPostgres } from '../../real';
 import { openDatabase } from '../../real/servers/postgres';
+import { compileRelease, needsHistory, RELEASES } from '../../test/release';
+import { block, forEachTable, restore, search, wideTable } from './copies';
 import { type Handles, session } from './transaction';
 
 let server: Database;
@@ -29,9 +32,6 @@ const TABLES = `CREATE TYPE mood AS ENUM ('good'); CREATE SEQUENCE numbers;
 const fill = (rows: number): string => `INSERT INTO owner SELECT FROM generate_series(1, ${rows});
   INSERT INTO account (owner) SELECT id FROM owner`;
 const EMPTY = 'TRUNCATE owner RESTART IDENTITY CASCADE';
-const block = (body: string): string => `DO $$ DECLARE t text; BEGIN ${body}; END $$`;
-const forEachTable = (statement: string): string =>
-  `FOR t IN SELECT ${statement} FROM pg_tables WHERE schemaname !~ '^(pg_|information)' LOOP EXECUTE t; END LOOP`;
 const EMPTY_ALL = forEachTable("format('TRUNCATE %I.%I CASCADE', schemaname, tablename)");
 
 async function create(t: TestContext, rows: number, setUp = '') {
@@ -47,23 +47,6 @@ async function create(t: TestContext, rows: number, setUp = '') {
   return { db, printed, tester: { url: db.url.replace(/\/\/.*@/, '//tester:tester@') } };
 }
 
-async function search(
-  { url }: { url: string },
-  reset: string,
-  options?: PostgresOptions,
-  more = {},
-) {
-  const shared = { db: onPostgres(url, reset, options) };
-  const result = await race({
-    shared,
-    clients: { A: session('SELECT 1') },
-    onProgress() {},
-    ...more,
-  });
-  assert.ok(result.ok, `${result}`);
-  return result;
-}
-
 const stateOf = (db: Database) =>
   db.query(`SELECT ARRAY(SELECT owner::text FROM owner ORDER BY id) AS owners,
     ARRAY(SELECT account::text FROM account ORDER BY id) AS accounts,
@@ -71,7 +54,6 @@ const stateOf = (db: Database) =>
     ARRAY(SELECT tgenabled::text FROM pg_trigger WHERE NOT tgisinternal) AS triggers`);
 const ownSchemas = (db: Database) =>
   db.query("SELECT FROM pg_namespace WHERE nspname ^@ 'lease_lab'");
-const restore = (db: Database, message: string) => db.query(/^ {2}SELECT .*$/m.exec(message)![0]);
 
 for (const [reset, schema] of [
   [`${EMPTY}; ${fill(300)}`],
@@ -141,26 +123,71 @@ test('seeds from many transactions, and the mark of an earlier release, are acce
   assert.deepEqual(withCopies, without);
 });
 
-test('only copies above the limit are refused, and then nothing has changed', async (t) => {
-  const wide = `CREATE TABLE wide AS SELECT repeat('x', 500000) AS text FROM generate_series(1, 120);
-    GRANT ALL ON wide, owner_id_seq TO tester`;
-  const { db, tester } = await create(t, 101, wide);
-  await db.query("INSERT INTO wide SELECT 'y' FROM generate_series(1, 101)");
-  await search(tester, "UPDATE wide SET text = 'z' WHERE text = 'y'");
+test('the limit only refuses damage to a table without any copy, and then nothing has changed', async (t) => {
+  const { db, printed } = await create(t, 101, wideTable('wide', 110));
   const state = await stateOf(db);
-  const reset = "TRUNCATE wide; SELECT setval('owner_id_seq', 1)";
   const refusal = /first copy public\.wide.* limit of 100 MB.*disposable: true/;
-  await db.query("INSERT INTO wide VALUES ('new')");
-  await assert.rejects(search(tester, reset), refusal, 'The earlier copy counts.');
-  await db.query('INSERT INTO wide TABLE wide');
-  await assert.rejects(search(db, reset), refusal);
-  assert.deepEqual(await stateOf(db), state);
-  assert.deepEqual(await db.query('SELECT count(*)::int FROM wide'), [{ count: 444 }]);
+  await db.query("CREATE PROCEDURE wipe() LANGUAGE plpgsql AS 'BEGIN COMMIT; TRUNCATE wide; END'");
+  for (const reset of [
+    "TRUNCATE wide; SELECT setval('owner_id_seq', 1)",
+    `${block('COMMIT')}; DELETE FROM wide`,
+    'CALL wipe()',
+  ]) {
+    await assert.rejects(search(db, reset), refusal, reset);
+  }
+  await assert.rejects(search(db, block(`COMMIT; ${EMPTY_ALL}`)), /limit of 100 MB/);
+  assert.deepEqual([await stateOf(db), await ownSchemas(db), printed], [state, [], []]);
+  assert.deepEqual(await db.query('SELECT count(*)::int FROM wide'), [{ count: 220 }]);
 });
 
-test('a reset that goes through every schema runs, with a warning instead of a copy', async (t) => {
-  const unqualified = forEachTable("format('TRUNCATE %I CASCADE', tablename)");
-  for (const body of [EMPTY_ALL, unqualified, `COMMIT; ${EMPTY_ALL}`]) {
+test('a full store warns about tables that have a copy, and still copies those that have none', async (t) => {
+  const { db, printed } = await create(t, 101, wideTable('wide', 99.5));
+  await search(db, 'TRUNCATE wide');
+  await db.query(`DROP TABLE wide; ${wideTable('wide', 60)}; ${wideTable('other', 60)}`);
+  await search(db, 'TRUNCATE wide, other');
+  assert.match(printed[1], /has copied public\.other\./);
+  assert.match(printed[2], /not copied the current rows of public\.wide,.*limit of 100 MB/);
+  await restore(db, printed[0]);
+  assert.deepEqual(await db.query('SELECT count(*)::int FROM wide'), [{ count: 199 }]);
+});
+
+test('a test whose own seed exceeds the limit can be repeated', async (t) => {
+  const { db, printed } = await create(t, 1);
+  const schema = `DROP TABLE IF EXISTS wide; ${wideTable('wide', 110)}`;
+  for (let i = 0; i < 2; i += 1) await search(db, '', { schema });
+  assert.match(printed.join(), /not copied the current rows of public\.wide/);
+});
+
+test('a statement that fails only in the rehearsal, and loses no rows, goes unmentioned', async (t) => {
+  const { db, printed } = await create(t, 1, wideTable('wide', 110));
+  await search(db, EMPTY, { schema: 'CREATE INDEX CONCURRENTLY ON owner (n)' });
+  await search(db, `${EMPTY}; INSERT INTO owner (mood) VALUES ('bad')`, {
+    schema: "ALTER TYPE mood ADD VALUE 'bad'",
+  });
+  assert.deepEqual([await ownSchemas(db), printed], [[], []]);
+});
+
+test('a DELETE that depends on such a statement is protected', async (t) => {
+  const { db, printed } = await create(t, 1, 'INSERT INTO log SELECT generate_series(1, 200)');
+  const reset = `INSERT INTO owner (mood) VALUES ('bad'); DELETE FROM log WHERE (SELECT count(*) FROM owner) > 1`;
+  await search(db, reset, { schema: "ALTER TYPE mood ADD VALUE 'bad'" });
+  await restore(db, printed[0]);
+  assert.equal((await db.query('TABLE log')).length, 200);
+});
+
+test('a table that was removed from a copy is copied when another reset destroys it', async (t) => {
+  const { db, printed } = await create(t, 101, 'INSERT INTO log SELECT generate_series(1, 200)');
+  for (let i = 0; i < 2; i += 1) await search(db, block('COMMIT; UPDATE owner SET n = 0'));
+  assert.equal(printed.length, 1);
+  await search(db, 'DELETE FROM log');
+  await restore(db, printed[1]);
+  assert.equal((await db.query('TABLE log')).length, 200);
+});
+
+test('a reset that drops every schema or function runs, with a warning instead of a copy', async (t) => {
+  const dropSchemas = `FOR t IN SELECT nspname FROM pg_namespace WHERE nspname ~ 'public|copies'
+    LOOP EXECUTE format('DROP SCHEMA %I CASCADE', t); END LOOP`;
+  for (const body of [dropSchemas, `COMMIT; ${dropSchemas}`]) {
     const { db, printed } = await create(t, 101);
     await search(db, block(body));
     assert.match(printed.at(-1)!, /can't fully protect public\.owner.*every schema/);
@@ -168,9 +195,94 @@ test('a reset that goes through every schema runs, with a warning instead of a c
   }
   const { db, printed } = await create(t, 101);
   await search(db, EMPTY);
-  await search(db, block(EMPTY_ALL));
+  await search(db, 'DROP FUNCTION IF EXISTS lease_lab_race_copies.contents CASCADE');
   assert.match(printed[1], /can't fully protect its earlier copies/);
+  await db.query(fill(101));
+  await search(db, EMPTY);
+  await restore(db, printed[2]);
+  assert.equal((await db.query('TABLE owner')).length, 101);
 });
+
+test('restoring says which constraints the rows violate, and how to add them again', async (t) => {
+  const { db, printed } = await create(
+    t,
+    101,
+    "COMMENT ON CONSTRAINT account_owner_fkey ON account IS 'kept'",
+  );
+  await search(db, 'UPDATE owner SET n = id');
+  await db.query(`INSERT INTO owner (n) VALUES (0); INSERT INTO account (owner) VALUES (102);
+    UPDATE owner SET day = '2020-01-02'::date + id; SET CONSTRAINTS ALL IMMEDIATE;
+    ALTER TABLE owner ADD CONSTRAINT one_a_day UNIQUE (day);
+    CREATE TABLE holiday (day date REFERENCES owner (day))`);
+  const constraints = () =>
+    db.query(`SELECT conname, pg_get_constraintdef(oid), obj_description(oid) FROM pg_constraint
+      WHERE oid >= 16384 AND conparentid = 0 ORDER BY 1, 2`);
+  const original = await constraints();
+  const warnings = await restore(db, printed[0]);
+  assert.equal(warnings.length, 3);
+  assert.match(
+    warnings.join(),
+    /one_a_day, so it has been dropped.*account_owner_fkey, so it is now NOT VALID.*holiday_day_fkey has been dropped/,
+  );
+  await db.query('DELETE FROM account WHERE owner = 102; UPDATE owner SET day = day + id');
+  for (const warning of warnings) await db.query(warning.split('run: ')[1]);
+  assert.deepEqual(await constraints(), original);
+});
+
+test('a copy is not reused for a table whose columns have been renamed', async (t) => {
+  const { db, printed } = await create(
+    t,
+    1,
+    'CREATE TABLE note AS SELECT generate_series(1, 200) AS a',
+  );
+  await search(db, 'DELETE FROM note');
+  await restore(db, printed[0]);
+  await db.query('ALTER TABLE note RENAME a TO b');
+  await search(db, 'DELETE FROM note');
+  await restore(db, printed[1]);
+  assert.equal((await db.query('TABLE note')).length, 200);
+});
+
+test("a role that doesn't own the tables restores a copy unless other rows refer to it", async (t) => {
+  const { db, printed, tester } = await create(
+    t,
+    1,
+    `CREATE TABLE product AS SELECT generate_series(1, 200) AS id, 1 AS price; ALTER TABLE product ADD PRIMARY KEY (id);
+    CREATE TABLE review (product int REFERENCES product ON DELETE CASCADE); GRANT ALL ON product, review TO tester`,
+  );
+  const prices = () =>
+    db.query('SELECT sum(price)::int, (SELECT count(*)::int FROM review) FROM product');
+  await search(tester, 'UPDATE product SET price = 0');
+  await restore(tester, printed[0]);
+  assert.deepEqual(await prices(), [{ sum: 200, count: 0 }]);
+  await db.query('UPDATE product SET price = 0; INSERT INTO review VALUES (1)');
+  await assert.rejects(restore(tester, printed[0]), /review refers to a copied table.*superuser/);
+  await restore(db, printed[0]);
+  assert.deepEqual(await prices(), [{ sum: 200, count: 1 }]);
+});
+
+test(
+  'the copies of 1.0.0 restore, before and after a reset that empties every table',
+  needsHistory,
+  async (t) => {
+    const { db, printed } = await create(t, 101);
+    const state = await stateOf(db);
+    const program = `const { race, onPostgres } = require('./lib/dist/race'); console.error = console.log;
+    race({ shared: { db: onPostgres(...process.argv.slice(1)) }, clients: { A: ({ db }) => db.query('SELECT 1') } })`;
+    const options = { cwd: compileRelease(RELEASES['1.0.0']), encoding: 'utf8' } as const;
+    const reset = `${EMPTY}; ${fill(200)}`;
+    const message = execFileSync(process.execPath, ['-e', program, db.url, reset], options);
+    await search(db, reset);
+    assert.deepEqual(printed, [], 'The leftovers of 1.0.0 need no copy.');
+    await restore(db, message);
+    assert.deepEqual(await stateOf(db), state);
+    await search(db, block(EMPTY_ALL));
+    assert.match(printed[0], /restore\(2\)/);
+    await db.query('CREATE TABLE newer (owner int REFERENCES owner)');
+    await restore(db, message);
+    assert.deepEqual(await stateOf(db), state);
+  },
+);
 
 test("a second role gets a copy of its own, and can't read the first role's", async (t) => {
   const grant = 'GRANT ALL ON log TO tester; INSERT INTO log SELECT generate_series(1, 101)';
@@ -179,32 +291,32 @@ test("a second role gets a copy of its own, and can't read the first role's", as
   await search(tester, 'DELETE FROM log');
   const own = openDatabase(tester.url);
   t.after(() => own.end());
-  await restore(own, printed[1]);
+  await restore(tester, printed[1]);
   assert.equal((await db.query('TABLE log')).length, 101);
-  await assert.rejects(own.query('TABLE lease_lab_race_copies.rows'), /permission denied/);
+  await assert.rejects(own.query('TABLE lease_lab_race_copies.rows_0'), /permission denied/);
 });
 
-test("hidden rows get a warning, and restoring doesn't delete them", async (t) => {
+test('hidden rows get a warning, and restoring neither deletes nor repeats rows', async (t) => {
   const { db, printed, tester } = await create(
     t,
     101,
-    `INSERT INTO log SELECT generate_series(1, 300);
-    ALTER TABLE log ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON log USING (id <= 200);
-    GRANT ALL ON log, owner, account TO tester`,
+    `INSERT INTO log SELECT n / 2 FROM generate_series(1, 500) AS n;
+    ALTER TABLE log ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON log USING (id <= 150);
+    CREATE TABLE secret AS TABLE log; GRANT TRUNCATE ON secret TO tester; GRANT ALL ON log, owner TO tester`,
   );
-  const accounts = await db.query('TABLE account');
-  await search(tester, 'DELETE FROM log; UPDATE owner SET n = 0');
-  assert.match(printed[0], /can't fully protect public\."Part ""0""".*permission denied/);
-  assert.match(printed[2], /can't fully protect public\.log: .*row-level security hides/);
+  const rows = async () => [await stateOf(db), await db.query('TABLE log ORDER BY id')];
+  const original = await rows();
+  await search(tester, 'DELETE FROM log WHERE id > 50; UPDATE owner SET n = 0; TRUNCATE secret');
+  assert.match(printed[0], /can't fully protect public\.secret.*permission denied/);
   assert.match(printed[1], /run this as a superuser/);
-  await assert.rejects(restore(db, printed[1]), /cannot truncate/);
-  assert.deepEqual(await db.query('TABLE account'), accounts);
-  await db.query(`${EMPTY}; ALTER TABLE owner DROP CONSTRAINT owner_main_fkey`);
-  await restore(db, printed[1]);
-  assert.deepEqual(
-    [(await db.query('TABLE log')).length, (await db.query('TABLE owner')).length],
-    [300, 101],
+  assert.match(
+    printed[2],
+    /can't fully protect public\.log: .*row-level security hides.*newer version/,
   );
+  for (let i = 0; i < 2; i += 1) {
+    await restore(db, printed[1]);
+    assert.deepEqual(await rows(), original);
+  }
 });
 
 test("a table that another session has locked doesn't matter, and dblink isn't rehearsed", async (t) => {

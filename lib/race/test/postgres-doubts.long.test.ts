@@ -196,6 +196,74 @@ test('a pass that read the clock suggests a pause, which finds a ledger that sor
   }
 });
 
+test('equal timestamps are only blamed if two writes happened at the same time before the comparison', async () => {
+  const schema = 'DROP TABLE IF EXISTS doc; CREATE TABLE doc (n int, updated_at timestamptz)';
+  const reset = 'DELETE FROM doc; INSERT INTO doc VALUES (0, now())';
+  const adviceFor = async (isAtomic: boolean, names: string) => {
+    const edit = async ({ db }: Handles) => {
+      await new Promise((resolve) => setTimeout(resolve, 10));
+      const [{ n, updated_at }] = (await db.query('TABLE doc')).rows;
+      const [update, isSame] = [
+        `UPDATE doc SET n = ${n + 1}, updated_at = now()`,
+        'WHERE updated_at = $1',
+      ];
+      if (isAtomic) return (await db.query(`${update} ${isSame}`, [updated_at])).rowCount;
+      const { rowCount } = await db.query(`SELECT FROM doc ${isSame}`, [updated_at]);
+      return rowCount && (await db.query(update)).rowCount;
+    };
+    const { violations, advice = [] } = await race({
+      shared: { db: onPostgres(server.url, reset, { schema }) },
+      clients: Object.fromEntries([...names].map((name) => [name, edit])),
+      faults: { slow: 0 },
+      atEnd: {
+        'no edit is lost': async ({ db }, { returned }) =>
+          (await db.query('TABLE doc')).rows[0].n ===
+          Object.values(returned).filter(Boolean).length,
+      },
+    });
+    assert.equal(violations, 1);
+    return advice.join();
+  };
+  assert.equal(await adviceFor(false, 'AB'), '');
+  // The third client is fooled, because the second has stored the same time as the first.
+  assert.match(await adviceFor(true, 'ABC'), /tested a timestamp for equality/);
+});
+
+test('the statements that redefine a default also undo that change, as the refusal says', async () => {
+  await server.query(
+    'CREATE TABLE stamped (a timestamptz DEFAULT now(), b date DEFAULT CURRENT_DATE)',
+  );
+  const search = (schema?: string) =>
+    race({
+      shared: { db: onPostgres(server.url, '', { schema }) },
+      clients: { A: session('SELECT 1') },
+    });
+  const defaults = async () =>
+    (
+      await server.query(
+        "SELECT pg_get_expr(adbin, adrelid) AS text FROM pg_attrdef WHERE adrelid = 'stamped'::regclass ORDER BY adnum",
+      )
+    ).map(({ text }) => text);
+  try {
+    const original = await defaults();
+    const { message } = await search().catch((error) => error);
+    assert.match(
+      message,
+      /depend on the schema lease_lab_race.*run the same statements outside race/,
+    );
+    const statements = message.slice(message.indexOf('\n'));
+    assert.ok((await search(statements)).ok);
+    assert.deepEqual(
+      (await defaults()).map((text) => text.includes('lease_lab_race.')),
+      [true, true],
+    );
+    await server.query(statements);
+    assert.deepEqual(await defaults(), original);
+  } finally {
+    await server.query('DROP TABLE stamped');
+  }
+});
+
 test('the pause also finds a poller that never saw a due job, and is only suggested if it can matter', async () => {
   const schema = `CREATE TABLE IF NOT EXISTS task (run_at timestamptz DEFAULT CURRENT_TIMESTAMP, runs int)`;
   const reset =

@@ -1,0 +1,75 @@
+// What race says about its copies.
+import { RaceError } from '../core/errors';
+import { count, listOf, shorten } from '../core/format';
+import { MAX_MEGABYTES } from './measure';
+import { FEW_ROWS, type Loss } from './rehearsal';
+import type { Source } from './restore';
+
+type Named = { name: string };
+
+const MAX_NAMES = 10;
+const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
+const HAS_POLICY =
+  'the copy omits rows that row-level security hides. Restoring only reinserts copied rows that are ' +
+  'missing, so in a table without a key, an updated row comes back beside its newer version';
+
+export const DROPS_COPIES = 'the reset empties every schema, so there is nowhere to keep a copy';
+
+/** Says what has been copied, and how to restore it. */
+export function announce(loss: Loss, sources: Source[], restore: string): void {
+  const role = sources.every(({ isOwned }) => isOwned) ? '' : ' as a superuser';
+  const narrowing = loss.obstacle
+    ? 'Tables that the first reset leaves unchanged will be removed from the copy. '
+    : '';
+  console.error(
+    `${causeOf(loss)}, so race has copied ${namesOf(sources)}. ${narrowing}To restore these tables to their ` +
+      `state before this search, discarding later changes, run this${role}:\n  ${restore}\nRestoring needs the ` +
+      `same columns as the tables have now. Restore several copies from newest to oldest. ${IF_DISPOSABLE}`,
+  );
+  const partial = sources.filter(({ hasPolicy }) => hasPolicy);
+  if (partial.length > 0) warnOfNoCopy(partial, HAS_POLICY);
+}
+
+/** Says that the search goes on, although these tables have no complete copy. */
+export function warnOfNoCopy(tables: Named[], reason: string): void {
+  console.error(
+    `race can't fully protect ${namesOf(tables)}: ${shorten(reason, 200)}. ${IF_DISPOSABLE}`,
+  );
+}
+
+/** Says that the search goes on, although there is no room for these tables. */
+export function warnOfLimit(loss: Loss, tables: Named[], schema: string): void {
+  console.error(
+    `${causeOf(loss)}, but race has not copied the current rows of ${namesOf(tables)}, because the copies ` +
+      `would exceed their limit of ${MAX_MEGABYTES} MB. ${IF_DISPOSABLE} If you have old copies that you ` +
+      `don't need, run DROP SCHEMA ${schema} CASCADE.`,
+  );
+}
+
+/** Says that restoring a copy will also discard later changes to tables that the reset left alone. */
+export function warnOfWideCopy(id: number, reason: string): void {
+  console.error(
+    `race couldn't remove the unchanged tables from copy ${id} (${shorten(reason, 200)}), so restoring ` +
+      'it will discard later changes to them too.',
+  );
+}
+
+/** Returns the error for a search that would damage tables of which there is no copy at all. */
+export function refusal(loss: Loss, tables: Named[]): RaceError {
+  return new RaceError(
+    `${causeOf(loss)}. race would first copy ${namesOf(tables)}, but that copy would exceed the limit of ` +
+      `${MAX_MEGABYTES} MB, so nothing has been changed. ${IF_DISPOSABLE} Otherwise, use another database.`,
+  );
+}
+
+function causeOf({ obstacle }: Loss): string {
+  return obstacle
+    ? `It isn't possible to predict which rows this search will destroy (${shorten(obstacle, 200)})`
+    : `This search may delete or overwrite more than ${FEW_ROWS} rows`;
+}
+
+function namesOf(tables: Named[]): string {
+  const names = tables.slice(0, MAX_NAMES).map(({ name }) => shorten(name, Infinity));
+  const others = tables.length - names.length;
+  return listOf(others > 0 ? [...names, count(others, 'other table')] : names);
+}
