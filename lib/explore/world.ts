@@ -57,6 +57,20 @@ export interface World<State> {
    * Returns a string that is equal only for states that behave in the same way from now on. The
    * search then continues from just one of those states, but still counts all their orderings.
    *
+   * For example, this key makes the 81,729,648,000 orderings of eight buyers countable in lesson 07's
+   * model. Buyers are interchangeable, so only their remaining steps and what they saw matter.
+   *
+   * ```ts
+   * explore({
+   *   ...lastTicket,
+   *   letters: { A: 2, B: 2, C: 2, D: 2, E: 2, F: 2, G: 2, H: 2 },
+   *   mergeKey({ tickets, saw }, left) {
+   *     const buyers = Object.keys(left).map((buyer) => `${left[buyer]}:${saw[buyer] === 0}`);
+   *     return `${tickets} ${buyers.sort()}`;
+   *   },
+   * });
+   * ```
+   *
    * @param left the number of times that each letter is still to come.
    */
   mergeKey?(state: State, left: Letters): string;

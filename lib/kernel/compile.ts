@@ -1,3 +1,4 @@
+// Undocumented: This file relies on oxc's deprecated `moduleRunnerTransformSync`.
 import MagicString from 'magic-string';
 import { parseSync, Visitor, type Span, type StaticImport } from 'oxc-parser';
 import { moduleRunnerTransformSync, transformSync } from 'oxc-transform';

@@ -1,3 +1,5 @@
+// Undocumented: This file relies on the path of TypeScript's native program, and on its language
+// server's options.
 import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

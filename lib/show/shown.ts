@@ -1,4 +1,5 @@
 // `Shown`, the result type of everything in this directory, and the helpers that build its HTML.
+// Undocumented: This file and grade/questions/check.ts rely on tslab's global `__tslab__`.
 import lodashEscape from 'lodash/escape';
 import unescape from 'lodash/unescape';
 import { printable } from './text';

@@ -1,3 +1,4 @@
+// Undocumented: The promise hooks of Node's test runner come from `v8.promiseHooks.createHook`.
 import { createHook } from 'node:async_hooks';
 import { before } from 'node:test';
 import { promiseHooks } from 'node:v8';

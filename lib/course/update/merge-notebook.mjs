@@ -1,6 +1,6 @@
 // A three-way merge of notebooks, which matches cells by id and never merges within a cell. "Base" is
 // the release that the learner started from, "mine" is the learner's version, and "theirs" is the
-// newer course's.
+// newer course's. We don't use nbdime, because it merges within a cell.
 import { isDeepStrictEqual, stripVTControlCharacters } from 'node:util';
 import { shortHash, sourceOf } from './notebook.mjs';
 

@@ -1,4 +1,5 @@
 // Keeps the times of real files consistent with the simulated clock, and warns about writes.
+// Undocumented: This file relies on Node's `process.binding('fs')`.
 import { constants } from 'node:fs';
 import { resolve } from 'node:path';
 import { START_MS } from '../core/globals';

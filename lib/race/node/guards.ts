@@ -1,4 +1,5 @@
 // Blocks what a client does to reach the world outside the search: sockets, processes and threads.
+// Undocumented: This file relies on a resolver's `_handle`, and on fetch's dispatcher.
 import childProcess, { ChildProcess } from 'node:child_process';
 import dgram from 'node:dgram';
 import { Resolver } from 'node:dns';

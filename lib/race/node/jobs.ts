@@ -1,3 +1,4 @@
+// Undocumented: This file relies on the fields of Node's asynchronous resources.
 import {
   type AsyncHook,
   AsyncResource,

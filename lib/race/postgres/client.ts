@@ -1,4 +1,5 @@
 // A pg client without a socket, whose queries become requests to the scheduler.
+// Undocumented: This file relies on pg's `_queryable`, `_ending` and `_types`.
 import type { EventEmitter } from 'node:events';
 import type { ClientConfig, CustomTypesConfig, QueryConfig, QueryResult } from 'pg';
 import { ConnectionLost } from '../core/faults';

@@ -1,3 +1,5 @@
+// Undocumented: This file relies on ioredis's `scriptsSet`, and recipes/redis-lock.ts on changing
+// `autoResendUnfulfilledCommands` while ioredis reconnects.
 import type { Command, Redis, RedisOptions } from 'ioredis';
 import { ConnectionLost } from '../core/faults';
 import type { Reply, Request, Scheduler } from '../core/resource';

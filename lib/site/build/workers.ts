@@ -1,5 +1,6 @@
 // Builds the worker that runs cells and the worker that checks types, with the files that they
 // load.
+// Undocumented: This file relies on the names of the files in the packages PGlite and assert.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
