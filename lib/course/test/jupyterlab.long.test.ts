@@ -72,7 +72,6 @@ test(
     await lab.open(SOLUTION);
     assert.match(await lab.run(GRADE_CELL), /1\.7 .*✓ passed/);
     await lab.screenshot('a grade');
-    await lab.command('docmanager:save');
     await lab.close();
     await lab.open(EXERCISE);
     await lab.close();
@@ -101,8 +100,6 @@ test(
     }
     await lab.unfoldFirst();
     assert.deepEqual((await lab.cellIds()).folded, folded.slice(2));
-    // Each verdict has started a save, which would fail with a dialog if its tab were closed first.
-    await lab.command('docmanager:save');
     await lab.close();
   },
 );

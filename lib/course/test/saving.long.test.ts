@@ -30,18 +30,22 @@ describe('saving in JupyterLab', needsBrowser, () => {
     );
     t.after(async () => {
       await lab.page.unrouteAll();
-      for (const button of await dialog().locator('.jp-mod-reject').all()) await button.click();
+      if (await dialog().isVisible()) await dialog().press('Escape');
+      await lab.open(file); // The test may have closed its tab.
       await lab.close();
     });
     return file;
   }
 
-  /** Starts a save, and returns its request, which stays unanswered until the test answers it. */
-  async function startSave(file: string): Promise<Route> {
+  /**
+   * Starts a save, and returns its request, which stays unanswered until the test answers it. A save
+   * first checks with a GET that the file hasn't changed, and then writes it with a PUT.
+   */
+  async function startSave(file: string, method: 'GET' | 'PUT' = 'PUT'): Promise<Route> {
     let hold: ((route: Route) => void) | undefined;
     const held = new Promise<Route>((resolve) => (hold = resolve));
     await lab.page.route(`**/api/contents/${file}?*`, (route) => {
-      if (route.request().method() !== 'PUT' || !hold) return route.fallback();
+      if (route.request().method() !== method || !hold) return route.fallback();
       hold(route);
       hold = undefined;
     });
@@ -71,6 +75,15 @@ describe('saving in JupyterLab', needsBrowser, () => {
 
   const isDirty = () =>
     lab.page.evaluate(() => window.jupyterapp.shell.currentWidget.context.model.dirty);
+
+  /** Closes the current tab with its ×, and answers the question about unsaved work. */
+  async function closeTab(answer: 'Save' | 'Discard'): Promise<void> {
+    await lab.page.locator('.jp-mod-current > .lm-TabBar-tabCloseIcon').click();
+    await dialog().getByRole('button', { name: answer }).click();
+    await dialog().waitFor({ state: 'detached' });
+  }
+
+  const untilClosed = () => lab.page.locator('.jp-NotebookPanel').waitFor({ state: 'detached' });
 
   test('an edit that is made during a save stays marked as unsaved', async (t) => {
     const file = await openNotebook(t, 'edited');
@@ -115,5 +128,33 @@ describe('saving in JupyterLab', needsBrowser, () => {
     await requestSave();
     await untilSaved();
     assert.deepEqual([course.cells(file).mine, await isDirty()], ['// first', false]);
+  });
+
+  for (const [answer, expected] of [
+    ['Discard', '// empty'],
+    ['Save', '// second'],
+  ] as const) {
+    test(`closing a tab with ${answer} as a save begins raises no error`, async (t) => {
+      const file = await openNotebook(t, answer);
+      await lab.type('mine', '// first');
+      const request = await startSave(file, 'GET');
+      await lab.type('mine', '// second');
+      await closeTab(answer);
+      if (answer === 'Discard') await untilClosed();
+      await request.fallback();
+      await untilSaved();
+      await untilClosed();
+      assert.equal(course.cells(file).mine, expected);
+    });
+  }
+
+  test('a save that fails after its tab has closed still shows its error', async (t) => {
+    const file = await openNotebook(t, 'closed');
+    await lab.type('mine', '// first');
+    const request = await startSave(file);
+    await closeTab('Discard');
+    await untilClosed();
+    await request.fulfill({ status: 500, json: { message: 'No space left on device' } });
+    await dialog().getByText('No space left on device').waitFor();
   });
 });

@@ -53,6 +53,8 @@ export interface Context {
   contentsModel: { hash?: string } | null;
   save(): Promise<void>;
   revert(): Promise<void>;
+  /** This method is private, so another version of JupyterLab may not have it. */
+  _maybeSave?(options: object): Promise<unknown>;
 }
 
 /** A notebook's tab. */

@@ -10,7 +10,7 @@ import { hideExplanations } from './predictions.mjs';
 import { reloadChangedNotebooks } from './reloading.mjs';
 import { sendCodeOfAllCells } from './requests.mjs';
 import { resume } from './resume.mjs';
-import { saveInTurn, saveOnLeaving, saveVerdicts } from './saving.mjs';
+import { cancelSavesOnClose, saveInTurn, saveOnLeaving, saveVerdicts } from './saving.mjs';
 import { labelSolutions, skipFoldedAnswers } from './solutions.mjs';
 import { closeOldNotebooks } from './tabs.mjs';
 /** @import { App, Packages, Restorer } from './api.js' */
@@ -40,6 +40,7 @@ async function guideThroughCourse(app, packages, restorer) {
 export const PLUGINS = [
   sendCodeOfAllCells,
   saveInTurn,
+  cancelSavesOnClose,
   saveOnLeaving,
   saveVerdicts,
   skipFoldedAnswers,

@@ -33,6 +33,25 @@ export function saveInTurn({ docRegistry }) {
 }
 
 /**
+ * A save first checks that the file hasn't changed. If the tab closes during that check, JupyterLab
+ * writes nothing, which is right after "Discard", but it shows the error "Disposed". Our saves often
+ * begin just before a tab closes, so we end such a save quietly. Every other failure is still shown.
+ *
+ * @param {App} app
+ */
+export function cancelSavesOnClose({ docRegistry }) {
+  forEachPanel(docRegistry, (_, context) => {
+    // `save` opens the dialog itself, so only this private method can catch the error in time.
+    const checkAndWrite = context._maybeSave?.bind(context);
+    if (!checkAndWrite) return;
+    context._maybeSave = (options) =>
+      checkAndWrite(options).catch((error) => {
+        if (!context.isDisposed || error.message !== 'Disposed') throw error;
+      });
+  });
+}
+
+/**
  * Saves a notebook that has changed, unless the reader has turned autosave off. JupyterLab shows any
  * error in a dialog, so a failure is only returned.
  *
