@@ -1,7 +1,7 @@
 // Lists the parts of the extension.
 // Undocumented: Both extensions rely on JupyterLab's `_JUPYTERLAB` registry, its shared packages
-// and its CSS classes, and on replacing `requestExecute`, `commands.execute`, `context.save` and
-// `context.revert`.
+// and its CSS classes, and on replacing `requestExecute`, `commands.execute`, `context.save`,
+// `context.revert` and `context._maybeSave`.
 import { coverExplanations } from './continue.mjs';
 import { filesOf, readCourse } from './course.mjs';
 import { recordOldPasses } from './old-passes.mjs';
