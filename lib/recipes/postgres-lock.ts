@@ -75,27 +75,32 @@ export interface LockPools {
 export function createLockPools(
   config: PoolConfig,
 ): LockPools & { end(): Promise<void> } {
-  function createPool(overrides: PoolConfig): Pool {
-    const pool = new Pool({
-      max: 2,
-      connectionTimeoutMillis: 5000,
-      query_timeout: 5000,
-      allowExitOnIdle: true,
-      keepAlive: true, // Firewalls may drop connections that stay silent.
-      keepAliveInitialDelayMillis: 30_000,
-      ...config,
-      ...overrides,
-    });
-    // Without this listener, losing an idle connection would end the process.
-    return pool.on('error', (error) => log('A connection was lost', error));
-  }
-  const waiters = createPool({});
+  const waiters = createPool(config);
   // Holders keep their connections, because the server may later be full.
-  const holders = createPool({ idleTimeoutMillis: 0 });
-  async function end(): Promise<void> {
+  const holders = createPool({ ...config, idleTimeoutMillis: 0 });
+  // After a failure, we test all idle connections at once, because each silent
+  // connection would otherwise delay a renewal by 5 s.
+  holders.on('release', (error) => {
+    let count = error ? holders.idleCount : 0;
+    while (count-- > 0) holders.query('SELECT 1', () => {});
+  });
+  const end = async () => {
     await Promise.all([waiters.end(), holders.end()]);
-  }
+  };
   return { waiters, holders, end };
+}
+
+function createPool(config: PoolConfig): Pool {
+  // Without the listener, losing an idle connection would end the process.
+  return new Pool({
+    max: 2,
+    connectionTimeoutMillis: 5000,
+    query_timeout: 5000,
+    allowExitOnIdle: true,
+    keepAlive: true, // Firewalls may drop connections that stay silent.
+    keepAliveInitialDelayMillis: 30_000,
+    ...config,
+  }).on('error', (error) => log('A connection was lost', error));
 }
 
 // At a stricter isolation level, even requests for different locks can make
@@ -140,6 +145,7 @@ export function postgresLock(
   const granted = new Set<string>();
   return {
     async acquire(owner, ttlMs) {
+      if (name == null) throw new TypeError('The lock has no name.');
       // We open a connection for the renewals before we ask for a lease.
       if (holders.idleCount === 0) await openConnection(holders);
       const token = await query(waiters, ACQUIRE, [name, owner, ttlMs]);
@@ -168,11 +174,10 @@ function openConnection(pool: Pool): Promise<void> {
   );
 }
 
-/** Sends a request, and returns the token if the server returned one. */
 async function query(
   pool: Pool,
   sql: string,
-  values: (string | number)[],
+  values: unknown[],
 ): Promise<number | null> {
   // A request with two statements can't have parameters, so we insert the
   // escaped values into its text.
@@ -262,11 +267,8 @@ export async function withLock<Result>(
   }
   const owner = randomUUID();
   const { token, sentAt } = await waitForLock(lock, owner, ttlMs, waitMs);
-  const { signal, throwIfExpired, stop } = keepLease(
-    () => lock.renew(owner, ttlMs),
-    ttlMs,
-    sentAt,
-  );
+  const renew = () => lock.renew(owner, ttlMs);
+  const { signal, throwIfExpired, stop } = keepLease(renew, ttlMs, sentAt);
   try {
     throwIfExpired(); // The lease may have expired before acquire returned.
     const run = async () => work({ token, owner, signal, throwIfExpired });
@@ -303,10 +305,7 @@ function log(what: string, error: unknown): void {
  * day may be set back. We therefore read both, and believe the one that says
  * that more time has passed.
  */
-interface Instant {
-  monotonic: number;
-  timeOfDay: number;
-}
+type Instant = Record<'monotonic' | 'timeOfDay', number>;
 
 function now(): Instant {
   return { monotonic: performance.now(), timeOfDay: Date.now() };
@@ -316,7 +315,6 @@ function msSince({ monotonic, timeOfDay }: Instant): number {
   return Math.max(performance.now() - monotonic, Date.now() - timeOfDay);
 }
 
-/** Returns the token, and the time at which its request was sent. */
 async function waitForLock(
   lock: LockService,
   owner: string,
@@ -337,9 +335,6 @@ async function waitForLock(
       throw new LockUnavailableError(why, { cause: new RangeError(why) });
     }
     const leftMs = deadline - performance.now();
-    if (leftMs <= 0 && reply.status === 'fulfilled') {
-      throw new LockBusyError('Another client holds the lock.');
-    }
     if (leftMs <= 0 && reply.status === 'rejected') {
       // The request may have taken the lock, although its reply was lost.
       await release(lock, owner);
@@ -347,6 +342,7 @@ async function waitForLock(
         cause: reply.reason,
       });
     }
+    if (leftMs <= 0) throw new LockBusyError('Another client holds the lock.');
     if (reply.status === 'rejected' && performance.now() - loggedAt >= 60_000) {
       loggedAt = performance.now();
       log('A request to acquire failed, and will be retried', reply.reason);
@@ -361,26 +357,23 @@ async function waitForLock(
 function keepLease(
   renew: () => Promise<boolean>,
   ttlMs: number,
-  acquireSentAt: Instant,
+  trustedSince: Instant,
 ): Pick<Lease, 'signal' | 'throwIfExpired'> & { stop(): void } {
   const controller = new AbortController();
   const { signal } = controller;
   // The lease can't have started before its request was sent. The last 10% of
   // the TTL is a margin, in case our clock runs more slowly than the server's.
-  let trustedSince = acquireSentAt;
   const trustedMs = () => 0.9 * ttlMs - msSince(trustedSince);
   let renewalError: unknown;
-  let expiry: ReturnType<typeof setTimeout> | undefined;
-  let renewal: ReturnType<typeof setTimeout> | undefined;
+  let expiry: NodeJS.Timeout | undefined;
+  let renewal: typeof expiry;
 
   function end(reason: Error): void {
     clearTimeout(expiry);
     clearTimeout(renewal);
     controller.abort(reason);
   }
-  function expire(): void {
-    end(new LeaseLostError('expired', renewalError));
-  }
+  const expire = () => end(new LeaseLostError('expired', renewalError));
   function trustFrom(sentAt: Instant): void {
     // A reply that arrives late must not undo a later renewal.
     if (signal.aborted || sentAt.monotonic < trustedSince.monotonic) return;
@@ -407,8 +400,8 @@ function keepLease(
     }
   }
 
-  trustFrom(acquireSentAt);
-  renewIn(ttlMs / 3 - msSince(acquireSentAt));
+  trustFrom(trustedSince);
+  renewIn(ttlMs / 3 - msSince(trustedSince));
   return {
     signal,
     throwIfExpired() {

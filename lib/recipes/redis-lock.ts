@@ -57,10 +57,9 @@ export function createLockClient(url: string): Redis {
     commandTimeout: 5000, // A request fails if its reply takes longer.
     socketTimeout: 4000, // A connection that has gone silent is replaced.
     retryStrategy(attempt) {
-      // In a long outage, ioredis discards new requests, such as a release, but
-      // would later resend an unanswered acquire. We therefore let it resend
-      // requests only if its first attempt to reconnect succeeds.
-      redis.options.autoResendUnfulfilledCommands = attempt === 1;
+      // After ten attempts, every unanswered request has timed out. If ioredis
+      // still resent an acquire, it could take a lock that nobody releases.
+      redis.options.autoResendUnfulfilledCommands = attempt <= 10;
       return 500; // The default delay can grow to several seconds.
     },
   });
@@ -72,7 +71,7 @@ export function createLockClient(url: string): Redis {
     if (!logged.has(error.message)) log('The connection failed', error);
     logged.add(error.message);
   });
-  return redis;
+  return redis.setMaxListeners(0);
 }
 
 // An owner that retries after a lost reply receives the same token again.
@@ -89,7 +88,6 @@ const RELEASE = `-- release
   if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
   return redis.call('DEL', KEYS[1])`;
 
-/** Pass the result of `createLockClient`. */
 export function redisLock(redis: Redis, name: string): LockService {
   const [key, counter] = [`lock:${name}`, `token:${name}`];
   return {
@@ -101,7 +99,15 @@ export function redisLock(redis: Redis, name: string): LockService {
       Number(await redis.eval(RENEW, 1, key, owner, ttlMs)) === 1,
     release(owner) {
       const send = () => redis.eval(RELEASE, 1, key, owner);
-      return send().catch(send); // The first may have been lost in an outage.
+      const isEarly =
+        redis.status === 'ready' || redis.options.autoResendUnfulfilledCommands;
+      return send().catch(() => {
+        // A release that fails early in an outage is also sent after it.
+        if (isEarly && redis.status !== 'ready') {
+          redis.once('ready', () => send().catch(() => {}));
+        }
+        return send();
+      });
     },
   };
 }
@@ -184,11 +190,8 @@ export async function withLock<Result>(
   }
   const owner = randomUUID();
   const { token, sentAt } = await waitForLock(lock, owner, ttlMs, waitMs);
-  const { signal, throwIfExpired, stop } = keepLease(
-    () => lock.renew(owner, ttlMs),
-    ttlMs,
-    sentAt,
-  );
+  const renew = () => lock.renew(owner, ttlMs);
+  const { signal, throwIfExpired, stop } = keepLease(renew, ttlMs, sentAt);
   try {
     throwIfExpired(); // The lease may have expired before acquire returned.
     const run = async () => work({ token, owner, signal, throwIfExpired });
@@ -225,10 +228,7 @@ function log(what: string, error: unknown): void {
  * day may be set back. We therefore read both, and believe the one that says
  * that more time has passed.
  */
-interface Instant {
-  monotonic: number;
-  timeOfDay: number;
-}
+type Instant = Record<'monotonic' | 'timeOfDay', number>;
 
 function now(): Instant {
   return { monotonic: performance.now(), timeOfDay: Date.now() };
@@ -238,7 +238,6 @@ function msSince({ monotonic, timeOfDay }: Instant): number {
   return Math.max(performance.now() - monotonic, Date.now() - timeOfDay);
 }
 
-/** Returns the token, and the time at which its request was sent. */
 async function waitForLock(
   lock: LockService,
   owner: string,
@@ -259,9 +258,6 @@ async function waitForLock(
       throw new LockUnavailableError(why, { cause: new RangeError(why) });
     }
     const leftMs = deadline - performance.now();
-    if (leftMs <= 0 && reply.status === 'fulfilled') {
-      throw new LockBusyError('Another client holds the lock.');
-    }
     if (leftMs <= 0 && reply.status === 'rejected') {
       // The request may have taken the lock, although its reply was lost.
       await release(lock, owner);
@@ -269,6 +265,7 @@ async function waitForLock(
         cause: reply.reason,
       });
     }
+    if (leftMs <= 0) throw new LockBusyError('Another client holds the lock.');
     if (reply.status === 'rejected' && performance.now() - loggedAt >= 60_000) {
       loggedAt = performance.now();
       log('A request to acquire failed, and will be retried', reply.reason);
@@ -283,26 +280,23 @@ async function waitForLock(
 function keepLease(
   renew: () => Promise<boolean>,
   ttlMs: number,
-  acquireSentAt: Instant,
+  trustedSince: Instant,
 ): Pick<Lease, 'signal' | 'throwIfExpired'> & { stop(): void } {
   const controller = new AbortController();
   const { signal } = controller;
   // The lease can't have started before its request was sent. The last 10% of
   // the TTL is a margin, in case our clock runs more slowly than the server's.
-  let trustedSince = acquireSentAt;
   const trustedMs = () => 0.9 * ttlMs - msSince(trustedSince);
   let renewalError: unknown;
-  let expiry: ReturnType<typeof setTimeout> | undefined;
-  let renewal: ReturnType<typeof setTimeout> | undefined;
+  let expiry: NodeJS.Timeout | undefined;
+  let renewal: typeof expiry;
 
   function end(reason: Error): void {
     clearTimeout(expiry);
     clearTimeout(renewal);
     controller.abort(reason);
   }
-  function expire(): void {
-    end(new LeaseLostError('expired', renewalError));
-  }
+  const expire = () => end(new LeaseLostError('expired', renewalError));
   function trustFrom(sentAt: Instant): void {
     // A reply that arrives late must not undo a later renewal.
     if (signal.aborted || sentAt.monotonic < trustedSince.monotonic) return;
@@ -329,8 +323,8 @@ function keepLease(
     }
   }
 
-  trustFrom(acquireSentAt);
-  renewIn(ttlMs / 3 - msSince(acquireSentAt));
+  trustFrom(trustedSince);
+  renewIn(ttlMs / 3 - msSince(trustedSince));
   return {
     signal,
     throwIfExpired() {
