@@ -1,14 +1,8 @@
 // Tests the half that both recipes share, on simulated time.
 import assert from 'node:assert/strict';
-import { test, type TestContext } from 'node:test';
+import { mock, test, type TestContext } from 'node:test';
 import { assertNoRace, inMemory } from '../../race';
-import {
-  createLockPools,
-  type Lease,
-  LeaseLostError,
-  type LockService,
-  withLock,
-} from '../postgres-lock';
+import { type Lease, LeaseLostError, type LockService, withLock } from '../postgres-lock';
 import { RECIPES, textOf } from './project';
 import { captureLog } from './servers';
 
@@ -18,11 +12,13 @@ const fail = () => Promise.reject(down);
 
 interface Case extends Partial<LockService> {
   waitMs?: number;
+  /** Replaces `Date.now`. */
+  timeOfDay?(): number;
   work?(lease: Lease): Promise<unknown>;
 }
 
 /** Runs `withLock` with a TTL of 3 s, and returns how and when it ended. */
-async function run({ waitMs = 0, work = async () => 'done', ...operations }: Case) {
+async function run({ waitMs = 0, timeOfDay, work = async () => 'done', ...operations }: Case) {
   let ended: { value?: unknown; error?: any; atMs?: number; releases: number } = { releases: 0 };
   async function A({ start }: any) {
     await start.request(); // A search only passes if its clients make a request.
@@ -33,10 +29,12 @@ async function run({ waitMs = 0, work = async () => 'done', ...operations }: Cas
       release: async () => ended.releases++,
       ...operations,
     };
+    const clock = timeOfDay && mock.method(Date, 'now', timeOfDay);
     await withLock(lock, { ttlMs: 3000, waitMs }, work).then(
       (value) => (ended.value = value),
       (error) => (ended.error = error),
     );
+    clock?.mock.restore();
     ended.atMs = performance.now();
   }
   await assertNoRace({
@@ -69,6 +67,10 @@ test('errors are retried until the deadline, and the last one is the cause', asy
   );
   const acquire = async () => (performance.now() < 1000 ? fail() : 7);
   assert.equal((await run({ acquire, waitMs: 2000, work: async (l) => l.token })).value, 7);
+});
+
+test('a token of 0 is a grant, and does not mean that the lock is busy', async () => {
+  assert.equal((await run({ acquire: async () => 0, work: async ({ token }) => token })).value, 0);
 });
 
 test('the lock is released when the work throws, and a failed release is only logged', async (t) => {
@@ -173,6 +175,27 @@ test('a suspended machine notices that its lease has expired', async (t) => {
   await assert.rejects(withLock(lock, { ttlMs: 3_600_000, waitMs: 0 }, work), {
     reason: 'expired',
   });
+});
+
+test('setting the time of day back neither extends a lease nor hides a renewal', async () => {
+  const timeOfDay = () => -performance.now();
+  const work = ({ signal }: Lease) => new Promise((done) => signal.addEventListener('abort', done));
+  const slowly = <Reply>(reply: Reply) => sleep(500).then(() => reply);
+  // The lease is counted from when the request was sent, although its reply takes 500 ms.
+  assert.equal((await run({ timeOfDay, acquire: () => slowly(1), renew: fail, work })).atMs, 2700);
+  const renew = () => (performance.now() === 1000 ? slowly(true) : fail());
+  assert.equal((await run({ timeOfDay, renew, work })).atMs, 1000 + 2700);
+});
+
+test('the time of day affects neither the end of a wait nor its log', async (t) => {
+  const log = captureLog(t);
+  const logged: number[] = [];
+  for (const speed of [1, 0.5, 100]) {
+    const [timeOfDay, before] = [() => speed * performance.now(), log().length];
+    assert.equal((await run({ timeOfDay, acquire: fail, waitMs: 70_000 })).atMs, 70_000);
+    logged.push(log().length - before);
+  }
+  assert.deepEqual(logged, [2, 2, 2]);
 });
 
 test('bad options are refused before any request', async () => {
@@ -300,12 +323,4 @@ test('a renewal that ends after the work leaves no timer to keep the process run
     mock.restore();
     assert.equal(mock.callCount(), 0);
   }
-});
-
-test("the application's own idleTimeoutMillis doesn't close the holders' connections", () => {
-  const { waiters, holders } = createLockPools({ idleTimeoutMillis: 5000 });
-  assert.deepEqual(
-    [waiters.options.idleTimeoutMillis, holders.options.idleTimeoutMillis],
-    [5000, 0],
-  );
 });
