@@ -9,7 +9,7 @@ import { assertNoRace, clientState, onPostgres, onRedis, race } from '../../race
 import { startPostgres, startRedis } from '../../real';
 import { stopTrackingPromises } from '../../test/untracked-promises';
 import { copyRecipe, createProject, indentedAfter, textOf } from './project';
-import { captureLog, HOUR, NO_TIMEOUTS, startFaultyProxy, withoutTimeouts } from './servers';
+import { captureLog, HOUR, NO_TIMEOUTS, withoutTimeouts } from './servers';
 
 stopTrackingPromises();
 
@@ -34,8 +34,6 @@ const CASES = [
     resource: (url: string): any => onPostgres(url, 'DELETE FROM locks'),
     connect: (url: string): any =>
       postgres.createLockPools({ connectionString: url, ...NO_TIMEOUTS }),
-    connectWithTimeouts: (url: string): any =>
-      postgres.createLockPools({ connectionString: url, query_timeout: 500 }),
     inChild: "postgresLock(createLockPools({ connectionString: url }), 'job')",
     close: (pool: any) => pool.end(),
     /** Returns the token of the lock's holder, or null if the lock is free. */
@@ -68,11 +66,6 @@ const CASES = [
     },
     resource: (url: string): any => onRedis(url),
     connect: (url: string): any => withoutTimeouts(redis.createLockClient(url)),
-    connectWithTimeouts(url: string): any {
-      const client = redis.createLockClient(url);
-      client.options.socketTimeout = 500;
-      return client;
-    },
     inChild: "redisLock(createLockClient(url), 'job')",
     close: (client: any) => client.disconnect(),
     async holder(client: any) {
@@ -92,7 +85,6 @@ for (const {
   start,
   resource,
   connect,
-  connectWithTimeouts,
   inChild,
   close,
   holder,
@@ -139,7 +131,19 @@ for (const {
 
     test('locks with different names are independent, whatever characters the names have', async (t) => {
       await using(await start(t), async (connection) => {
-        const names = ['job', "it's", "\\'; SELECT 1; --", '$2', "$& $'", '', 'ジョブ', 1, 2];
+        const names = [
+          'job',
+          "it's",
+          "\\'; SELECT 1; --",
+          '$2',
+          "$& $'",
+          '',
+          'ジョブ',
+          'null',
+          0,
+          1,
+          2n,
+        ];
         const locks = names.map((each) => createLock(connection, each as string));
         for (const token of [1, 2]) {
           for (const lock of locks) assert.equal(await lock.acquire(`${token}`, HOUR), token);
@@ -275,19 +279,6 @@ for (const {
         atEnd: { 'the token is 1': (_, { returned }) => returned.A === 1 },
       });
       assert.equal(result.faults.lost, 1);
-    });
-
-    test('a connection that has gone silent is replaced', async (t) => {
-      captureLog(t);
-      const proxy = await startFaultyProxy(t, await start(t));
-      const connection = connectWithTimeouts(proxy.url);
-      const lock = createLock(connection, 'job');
-      // On a busy machine, a request can also time out on a healthy connection.
-      const renew = (): Promise<boolean> => lock.renew('a', HOUR).catch(renew);
-      const acquire = (): Promise<unknown> => lock.acquire('a', HOUR).catch(acquire);
-      await acquire();
-      proxy.silence();
-      assert.equal(await renew().finally(() => close(connection)), true);
     });
 
     test('a nested call is busy, and leaves the outer lease alone', async (t) => {

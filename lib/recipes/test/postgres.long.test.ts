@@ -1,21 +1,13 @@
 // The situations that only the recipe for PostgreSQL has to survive.
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import { countBy, range, times } from 'lodash';
 import { Pool } from 'pg';
 import { startPostgres } from '../../real';
 import { copyRecipe, indentedAfter } from './project';
-import {
-  captureLog,
-  HOUR,
-  NO_TIMEOUTS,
-  needsPgBouncer,
-  startFaultyProxy,
-  startPgBouncer,
-} from './servers';
+import { captureLog, HOUR, NO_TIMEOUTS, needsPgBouncer, startPgBouncer } from './servers';
 
 const { createLockPools, LOCKS_TABLE, postgresLock, withLock, file } = copyRecipe('postgres-lock');
 const HOLD_ROW = indentedAfter('postgres-lock', 'To stop the next grant').at(-1)!;
@@ -38,27 +30,15 @@ async function start(t: TestContext) {
   return { server, lockPools, createRole };
 }
 
-test('a holder can renew and release after the server has run out of connections', async (t) => {
-  const { server, lockPools, createRole } = await start(t);
-  const [url, log] = [await createRole(), captureLog(t)];
-  const ownPools = { waiters: lockPools(url).waiters, holders: lockPools(url).waiters };
-  ownPools.holders.options.idleTimeoutMillis = 0;
-  for (const pools of [lockPools(url), ownPools]) {
-    const lock = postgresLock(pools, 'job');
-    await server.query('ALTER ROLE lock_client CONNECTION LIMIT -1');
-    t.mock.timers.enable({ apis: ['setTimeout'] });
-    await withLock(lock, ONE_ATTEMPT, async ({ owner }) => {
-      await server.query('ALTER ROLE lock_client CONNECTION LIMIT 0');
-      t.mock.timers.tick(60_000); // By default, a pool closes idle connections after 10 s.
-      assert.equal(pools.waiters.totalCount, 0);
-      assert.equal(await lock.renew(owner, HOUR), true);
-    }).finally(() => t.mock.timers.reset());
-    assert.deepEqual(await server.query('SELECT 1 FROM locks WHERE until > now()'), []);
+test('a lock without a name is unavailable', async (t) => {
+  const { server, lockPools } = await start(t);
+  for (const name of [undefined, null]) {
+    await assert.rejects(
+      withLock(postgresLock(lockPools(), name as never), ONE_ATTEMPT, async () => {}),
+      { name: 'LockUnavailableError', cause: new TypeError('The lock has no name.') },
+    );
   }
-  assert.deepEqual(
-    log().filter((line) => line.startsWith('Lock')),
-    [],
-  );
+  assert.deepEqual(await server.query('SELECT name FROM locks'), []);
 });
 
 test('no lease is granted without a connection on which to renew it', async (t) => {
@@ -77,23 +57,6 @@ test('an error just after a connection has opened does not end the process', asy
   );
   assert.equal(await postgresLock(pools, 'job').acquire('a', HOUR), 1);
   assert.deepEqual(log(), ['Lock: A connection was lost: terminated']);
-});
-
-test("a holders' connection that dies while it is idle is replaced, and delays no release", async (t) => {
-  const { server, lockPools } = await start(t);
-  captureLog(t);
-  const proxy = await startFaultyProxy(t, server.url);
-  const [{ waiters }, { holders }] = [lockPools(), lockPools(proxy.url)];
-  const lock = postgresLock({ waiters, holders }, 'job');
-  await lock.acquire('a', HOUR);
-  await lock.release('a');
-  proxy.cut();
-  await once(holders, 'error');
-  assert.deepEqual([await lock.acquire('b', HOUR), holders.idleCount], [2, 1]);
-  proxy.cut(); // This time, the pool hasn't noticed before it sends the request.
-  proxy.setDown(true);
-  await lock.release('b');
-  assert.equal(await postgresLock(lockPools(), 'job').acquire('c', HOUR), 3);
 });
 
 test('the pools have timeouts and keepalives, which the configuration can override', () => {

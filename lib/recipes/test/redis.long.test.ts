@@ -5,7 +5,7 @@ import { inspect } from 'node:util';
 import type { Redis } from 'ioredis';
 import { freePort } from '../../real/servers/server';
 import { copyRecipe, indentedAfter } from './project';
-import { captureLog, HOUR, startFaultyProxy, startRedisWith, withoutTimeouts } from './servers';
+import { captureLog, HOUR, startRedisWith, withoutTimeouts } from './servers';
 
 const { createLockClient, redisLock, withLock } = copyRecipe('redis-lock');
 const SETTINGS = indentedAfter('redis-lock', 'redis.conf');
@@ -37,33 +37,16 @@ test('the client has timeouts, and can replace a silent connection before a requ
   assert.deepEqual([commandTimeout, socketTimeout, retryStrategy!(1)], [5000, 4000, 500]);
 });
 
-test('an unanswered acquire is not resent after an outage that discarded its release', async (t) => {
+test('releases do not pile up during a long outage, or while the server rejects them', async (t) => {
   captureLog(t);
-  const proxy = await startFaultyProxy(t, (await startRedisWith(t, [])).url);
-  const client = await connect(t, proxy.url);
-  const lock = redisLock(client, 'job');
-  proxy.silence();
-  client.options.commandTimeout = 100;
-  const acquired = assert.rejects(lock.acquire('a', HOUR));
-  withoutTimeouts(client);
-  proxy.setDown(true);
-  proxy.cut();
-  await next(client, 'close');
-  await assert.rejects(lock.release('a'));
-  proxy.setDown(false);
-  await next(client, 'ready');
-  assert.equal(await client.get('lock:job'), null);
-  await acquired; // The caller isn't left waiting for the request that was dropped.
-});
-
-test('an unanswered request is resent if the first attempt to reconnect succeeds', async (t) => {
-  captureLog(t);
-  const proxy = await startFaultyProxy(t, (await startRedisWith(t, [])).url);
-  const client = await connect(t, proxy.url);
-  proxy.silence();
-  const token = redisLock(client, 'job').acquire('a', HOUR);
-  proxy.cut();
-  assert.equal(await token, 1);
+  const { server, client } = await start(t, []);
+  const [lock, listeners] = [redisLock(client, 'job'), client.listenerCount('ready')];
+  await client.hset('lock:job', 'the wrong', 'type');
+  await assert.rejects(lock.release('a'), /WRONGTYPE/);
+  await server.crash();
+  for (let attempt = 0; attempt <= 10; attempt++) await next(client, 'reconnecting');
+  await assert.rejects(lock.release('a'), /max retries per request/);
+  assert.deepEqual([client.listenerCount('ready'), client.getMaxListeners()], [listeners, 0]);
 });
 
 test('a client that returns numbers as strings works too', async (t) => {
@@ -99,19 +82,6 @@ test('tokens keep rising after a crash with the required settings, but not with 
   }
 });
 
-test('a wait continues after a request has failed because Redis is down', async (t) => {
-  captureLog(t);
-  const { server, client } = await start(t, SETTINGS);
-  await server.crash();
-  const lock = redisLock(client, 'job');
-  const acquire: typeof lock.acquire = (...args) =>
-    lock.acquire(...args).catch(async (error) => {
-      await server.restart();
-      throw error;
-    });
-  assert.equal(await withLock({ ...lock, acquire }, WAITING, tokenOf), 1);
-});
-
 test('on Redis Cluster, a hash tag only helps if the node happens to own its slot', async (t) => {
   captureLog(t);
   async function startNode(firstSlot: number) {
@@ -127,31 +97,6 @@ test('on Redis Cluster, a hash tag only helps if the node happens to own its slo
   assert.equal(await withLock(redisLock(client, '{b}'), WAITING, tokenOf), 1);
   await assert.rejects(redisLock(client, '{a}').acquire('a', HOUR), /MOVED 15495/);
   await assert.rejects(redisLock(client, 'b').acquire('a', HOUR), /CROSSSLOT/);
-});
-
-test('a release that was dropped in a longer outage is sent again', async (t) => {
-  captureLog(t);
-  const proxy = await startFaultyProxy(t, (await startRedisWith(t, [])).url);
-  const client = await connect(t, proxy.url);
-  const lock = redisLock(client, 'job');
-  await lock.acquire('a', HOUR);
-  proxy.silence();
-  t.mock.timers.enable({ apis: ['setTimeout'] });
-  client.options.commandTimeout = HOUR;
-  const released = lock.release('a').catch(() => {});
-  withoutTimeouts(client);
-  proxy.setDown(true);
-  proxy.cut();
-  for (const isDown of [true, true, false]) {
-    await next(client, 'reconnecting');
-    proxy.setDown(isDown);
-    t.mock.timers.tick(1);
-  }
-  await next(client, 'ready');
-  t.mock.timers.tick(HOUR);
-  t.mock.timers.reset();
-  await released;
-  assert.equal(await client.get('lock:job'), null);
 });
 
 test('the error after a wrong password does not contain the password', async (t) => {

@@ -87,31 +87,50 @@ export async function startRedisWith(t: TestContext, settings: string[]) {
   };
 }
 
-/** Starts a proxy in front of a server, with functions that break its connections. */
+const close = (socket: Socket) => socket.destroy();
+const ignore = (socket: Socket) => socket.resume();
+const refuse = (socket: Socket) => socket.end('-ERR max number of clients reached\r\n');
+
+/** What each fault does to the open connections, and to each new one at its first request. */
+const FAULTS = {
+  cut: { toOpen: close, toNew: close },
+  silence: { toOpen: ignore, toNew: ignore },
+  'failed logins': { toOpen: close, toNew: refuse },
+  'silence and failed logins': { toOpen: ignore, toNew: refuse },
+  'a full server': { toOpen: undefined, toNew: close },
+};
+export type Fault = keyof typeof FAULTS;
+
+/** Starts a proxy in front of a server, with functions that begin and end a fault. */
 export async function startFaultyProxy(t: TestContext, url: string) {
-  const pairs: [client: Socket, server: Socket][] = [];
-  let isDown = false;
+  const clients: Socket[] = [];
+  const servers = new Map<Socket, Socket>();
+  let toNew: ((socket: Socket) => void) | undefined;
   const proxy = createServer((client) => {
-    client.on('error', () => {});
-    if (isDown) return void client.once('data', () => client.destroy());
+    clients.push(client.on('error', () => {}));
+    if (toNew) return void client.once('data', toNew.bind(null, client));
     const server = connect(Number(new URL(url).port), '127.0.0.1').on('error', () => {});
     client.pipe(server).pipe(client);
-    pairs.push([client, server]);
+    servers.set(client, server);
   });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
-  const cut = () => pairs.flat().forEach((socket) => socket.destroy());
   t.after(() => {
     proxy.close();
-    cut();
+    [...clients, ...servers.values()].forEach(close);
   });
   return {
     url: Object.assign(new URL(url), { port: (proxy.address() as AddressInfo).port }).href,
-    /** Makes the open connections drop every request. New connections still work. */
-    silence: () => pairs.forEach(([client, server]) => client.unpipe(server).resume()),
-    /** Closes the open connections. */
-    cut,
-    /** While the proxy is down, it closes each new connection at its first request. */
-    setDown: (value: boolean) => void (isDown = value),
+    begin(fault: Fault): void {
+      const { toOpen } = FAULTS[fault];
+      toNew = FAULTS[fault].toNew;
+      if (!toOpen) return;
+      for (const [client, server] of servers) {
+        close(server.unpipe(client));
+        toOpen(client.unpipe(server));
+      }
+    },
+    /** Lets new connections work again. The connections that the fault broke stay broken. */
+    end: () => void (toNew = undefined),
   };
 }
 
