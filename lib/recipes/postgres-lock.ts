@@ -191,6 +191,7 @@ async function query(
 
 // The rest of this file works with any server that has these operations.
 
+/** Use a new `owner` for each lease, as `withLock` does. */
 export interface LockService {
   /** Returns a fencing token, or null if another owner holds the lock. */
   acquire(owner: string, ttlMs: number): Promise<number | null>;

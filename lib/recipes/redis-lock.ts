@@ -71,7 +71,7 @@ export function createLockClient(url: string): Redis {
     if (!logged.has(error.message)) log('The connection failed', error);
     logged.add(error.message);
   });
-  return redis.setMaxListeners(0);
+  return redis.setMaxListeners(0); // Each failed release may add a listener.
 }
 
 // An owner that retries after a lost reply receives the same token again.
@@ -114,6 +114,7 @@ export function redisLock(redis: Redis, name: string): LockService {
 
 // The rest of this file works with any server that has these operations.
 
+/** Use a new `owner` for each lease, as `withLock` does. */
 export interface LockService {
   /** Returns a fencing token, or null if another owner holds the lock. */
   acquire(owner: string, ttlMs: number): Promise<number | null>;
