@@ -10,8 +10,8 @@ type Named = { name: string };
 const MAX_NAMES = 10;
 const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
 const HAS_POLICY =
-  'the copy omits rows that row-level security hides. Restoring only reinserts copied rows that are ' +
-  'missing, so in a table without a key, an updated row comes back beside its newer version';
+  'the copy omits rows that row-level security hides. Restoring just reinserts the missing rows, ' +
+  'so a table without a key gets both the old and the new version of an updated row';
 
 export const DROPS_COPIES = 'the reset empties every schema, so there is nowhere to keep a copy';
 
@@ -19,12 +19,12 @@ export const DROPS_COPIES = 'the reset empties every schema, so there is nowhere
 export function announce(loss: Loss, sources: Source[], restore: string): void {
   const role = sources.every(({ isOwned }) => isOwned) ? '' : ' as a superuser';
   const narrowing = loss.obstacle
-    ? 'Tables that the first reset leaves unchanged will be removed from the copy. '
+    ? 'The copy will keep only the tables that the first reset changes. '
     : '';
   console.error(
     `${causeOf(loss)}, so race has copied ${namesOf(sources)}. ${narrowing}To restore these tables to their ` +
-      `state before this search, discarding later changes, run this${role}:\n  ${restore}\nRestoring needs the ` +
-      `same columns as the tables have now. Restore several copies from newest to oldest. ${IF_DISPOSABLE}`,
+      `state before this search, discarding later changes, run this${role}:\n  ${restore}\nYou can't restore ` +
+      `it after the tables' columns have changed. If you restore several copies, start with the newest. ${IF_DISPOSABLE}`,
   );
   const partial = sources.filter(({ hasPolicy }) => hasPolicy);
   if (partial.length > 0) warnOfNoCopy(partial, HAS_POLICY);
@@ -41,8 +41,8 @@ export function warnOfNoCopy(tables: Named[], reason: string): void {
 export function warnOfLimit(loss: Loss, tables: Named[], schema: string): void {
   console.error(
     `${causeOf(loss)}, but race has not copied the current rows of ${namesOf(tables)}, because the copies ` +
-      `would exceed their limit of ${MAX_MEGABYTES} MB. ${IF_DISPOSABLE} If you have old copies that you ` +
-      `don't need, run DROP SCHEMA ${schema} CASCADE.`,
+      `would exceed their limit of ${MAX_MEGABYTES} MB. ${IF_DISPOSABLE} To delete all the copies and ` +
+      `free their space, run DROP SCHEMA ${schema} CASCADE.`,
   );
 }
 
@@ -58,7 +58,7 @@ export function warnOfWideCopy(id: number, reason: string): void {
 export function refusal(loss: Loss, tables: Named[]): RaceError {
   return new RaceError(
     `${causeOf(loss)}. race would first copy ${namesOf(tables)}, but that copy would exceed the limit of ` +
-      `${MAX_MEGABYTES} MB, so nothing has been changed. ${IF_DISPOSABLE} Otherwise, use another database.`,
+      `${MAX_MEGABYTES} MB, so race has stopped without changing anything. ${IF_DISPOSABLE} Otherwise, use another database.`,
   );
 }
 

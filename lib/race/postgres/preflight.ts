@@ -107,8 +107,8 @@ export async function describeRealClock(
     .filter((statement) => !analyse(statement).effects.realClock);
   const advice =
     'To redefine the defaults, add the following statements to { schema }. Outside race, the new defaults ' +
-    `still use the real clock, but they depend on the schema ${sql.SCHEMA}, so dropping that schema ` +
-    'would drop them too. To undo the change, run the same statements outside race.';
+    `still use the real clock. However, they depend on the schema ${sql.SCHEMA}, so dropping that ` +
+    'schema would drop them too. To remove that dependency, rerun the statements outside race.';
   return (
     `These definitions read the real clock instead of the simulated one: ${names.join(', ')}. ` +
     "Redefine them in onPostgres's option { schema }, or pass { allowRealTime: true } if no " +

@@ -53,7 +53,7 @@ const EMPTY_TABLES = `
     EXECUTE format('SELECT row_security_active($1) OR EXISTS (SELECT FROM ONLY %s)', item.oid::regclass)
       INTO has_rows USING item.oid;
     IF has_rows AND item.oid <> ALL (emptied) THEN
-      RAISE 'The table % refers to a copied table, and this role cannot replace its foreign key. Restore the copy as a superuser.',
+      RAISE 'This role cannot recreate the foreign key from % to a copied table. Restore the copy as a superuser.',
         item.oid::regclass;
     END IF;
     must_truncate := must_truncate OR has_rows;
@@ -74,7 +74,7 @@ const INSERT_ROWS = `
       SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS off,
         format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid)) AS back
         INTO item FROM pg_constraint WHERE conindid = violated AND contype <> 'f';
-      RAISE WARNING 'The restored rows violate %, so it has been dropped. When you have corrected them, run: %;',
+      RAISE WARNING 'The index % has been dropped, because the restored rows violate it. Fix the rows, and then run: %;',
         violated, coalesce(item.back, replace(pg_get_indexdef(violated), ' ON ONLY ', ' ON '));
       EXECUTE coalesce(item.off, format('DROP INDEX %s', violated));
     END;
@@ -88,13 +88,13 @@ const ADD_CONSTRAINTS = `
         EXECUTE addition;
       EXCEPTION WHEN integrity_constraint_violation OR data_exception OR raise_exception THEN
         EXECUTE addition || ' NOT VALID';
-        RAISE WARNING 'Some rows of % violate %, so it is now NOT VALID. When you have corrected them, run: %;',
-          item.owner, item.name, format('ALTER TABLE %s VALIDATE CONSTRAINT %I', item.owner, item.name);
+        RAISE WARNING 'The constraint % is now NOT VALID, because rows of % violate it. Fix the rows, and then run: %;',
+          item.name, item.owner, format('ALTER TABLE %s VALIDATE CONSTRAINT %I', item.owner, item.name);
       END;
       EXECUTE format('COMMENT ON CONSTRAINT %I ON %s IS %L', item.name, item.owner, item.comment);
     -- The unique index that a foreign key needs may be gone. Before version 18, a partitioned table refuses NOT VALID.
     EXCEPTION WHEN invalid_foreign_key OR wrong_object_type THEN
-      RAISE WARNING 'The foreign key % has been dropped (%). When you have corrected the rows, run: %;',
+      RAISE WARNING 'The foreign key % has been dropped (%). Fix the rows, and then run: %;',
         item.name, SQLERRM, addition;
     END;
   END LOOP`;

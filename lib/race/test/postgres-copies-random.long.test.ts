@@ -195,7 +195,7 @@ for (const seed of SEEDS) {
     }
     assert.deepEqual(await readDefinitions(db), definitions);
     seen.restores += 1;
-    if (announcement.includes('will be removed from the copy')) seen.narrowed += 1;
+    if (announcement.includes('will keep only the tables')) seen.narrowed += 1;
     if (warnings.some((text) => text.includes('NOT VALID'))) seen.notValid += 1;
   });
 }

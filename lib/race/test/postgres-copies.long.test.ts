@@ -222,7 +222,7 @@ test('restoring says which constraints the rows violate, and how to add them aga
   assert.equal(warnings.length, 3);
   assert.match(
     warnings.join(),
-    /one_a_day, so it has been dropped.*account_owner_fkey, so it is now NOT VALID.*holiday_day_fkey has been dropped/,
+    /one_a_day has been dropped.*account_owner_fkey is now NOT VALID.*holiday_day_fkey has been dropped/,
   );
   await db.query('DELETE FROM account WHERE owner = 102; UPDATE owner SET day = day + id');
   for (const warning of warnings) await db.query(warning.split('run: ')[1]);
@@ -256,7 +256,7 @@ test("a role that doesn't own the tables restores a copy unless other rows refer
   await restore(tester, printed[0]);
   assert.deepEqual(await prices(), [{ sum: 200, count: 0 }]);
   await db.query('UPDATE product SET price = 0; INSERT INTO review VALUES (1)');
-  await assert.rejects(restore(tester, printed[0]), /review refers to a copied table.*superuser/);
+  await assert.rejects(restore(tester, printed[0]), /from review to a copied table.*superuser/);
   await restore(db, printed[0]);
   assert.deepEqual(await prices(), [{ sum: 200, count: 1 }]);
 });
@@ -311,7 +311,7 @@ test('hidden rows get a warning, and restoring neither deletes nor repeats rows'
   assert.match(printed[1], /run this as a superuser/);
   assert.match(
     printed[2],
-    /can't fully protect public\.log: .*row-level security hides.*newer version/,
+    /can't fully protect public\.log: .*row-level security hides.*an updated row\./,
   );
   for (let i = 0; i < 2; i += 1) {
     await restore(db, printed[1]);

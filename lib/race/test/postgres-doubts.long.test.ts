@@ -247,10 +247,7 @@ test('the statements that redefine a default also undo that change, as the refus
   try {
     const original = await defaults();
     const { message } = await search().catch((error) => error);
-    assert.match(
-      message,
-      /depend on the schema lease_lab_race.*run the same statements outside race/,
-    );
+    assert.match(message, /depend on the schema lease_lab_race.*rerun the statements outside race/);
     const statements = message.slice(message.indexOf('\n'));
     assert.ok((await search(statements)).ok);
     assert.deepEqual(
