@@ -5,7 +5,8 @@ import * as say from './copy-messages';
 import type { Copy, CopyStore, Entry } from './copy-store';
 import { bytesOf, EXACT_TEXT, fit, hasCopy, type Measured, measure, rowsOf } from './measure';
 import { BRIEFLY, type Loss, type Rehearsal } from './rehearsal';
-import { findSources, readSequences, restoreOf, type Sequence, type Source } from './restore';
+import { findSources, restoreOf, type Source } from './restore';
+import { readSequences, type Sequence } from './sequences';
 import type { Session } from './session';
 
 const BEGIN = `BEGIN ISOLATION LEVEL REPEATABLE READ; ${EXACT_TEXT}; SET LOCAL synchronous_commit = on`;

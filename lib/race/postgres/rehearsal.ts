@@ -2,7 +2,7 @@
 import type { DatabaseError } from 'pg';
 import type { ParsedStatement } from './parser';
 import type { Script } from './preflight';
-import { advance, type Sequence } from './restore';
+import { advance, type Sequence } from './sequences';
 import type { Session } from './session';
 import { affectsNoRow, mayLoseRows, namesAsTarget } from './skipped-statements';
 import { COPIES, SCHEMA } from './sql';

@@ -1,9 +1,9 @@
-// Describes the tables and sequences of a copy, and writes the SQL that restores them.
+// Describes the tables of a copy, and writes the SQL that restores them.
 import { quoteLiteral } from './parser';
 import type { Loss, Table } from './rehearsal';
 import { MAY_REPLACE } from './restore-function';
+import { advance, type Sequence, setBack } from './sequences';
 import type { Session } from './session';
-import { SCHEMA } from './sql';
 
 const rootOf = (oid: string): string => `coalesce(pg_partition_root(${oid})::oid, ${oid})`;
 
@@ -26,16 +26,6 @@ const FIND_SOURCES = `
       ORDER BY attnum))::text AS json
   FROM needed JOIN pg_class AS c USING (oid) ORDER BY oid`;
 
-const FIND_SEQUENCES = `
-  SELECT format('%s.%I', relnamespace::regnamespace, relname) AS name, seqincrement::text AS increment,
-    array_to_string(ARRAY(SELECT coalesce(relid::oid, owner) FROM (
-      SELECT refobjid FROM pg_depend WHERE objid = c.oid AND refclassid = c.tableoid
-      UNION SELECT adrelid FROM pg_attrdef JOIN pg_depend ON objid = oid WHERE refobjid = c.oid
-    ) AS owners (owner) LEFT JOIN pg_partition_tree(owner) ON isleaf), ',') AS users
-  FROM pg_sequence JOIN pg_class AS c ON oid = seqrelid
-  WHERE relpersistence <> 't' AND relnamespace <> '${SCHEMA}'::regnamespace
-    AND has_sequence_privilege(seqrelid, 'UPDATE')`;
-
 export interface Source {
   name: string;
   oid: string;
@@ -44,9 +34,6 @@ export interface Source {
   isOwned: boolean;
   columns: [name: string, type: string][];
 }
-
-/** `users` has the oids of the tables, or their partitions, that own the sequence or have it in a default. */
-export type Sequence = Record<'name' | 'increment' | 'users' | 'last' | 'isCalled', string>;
 
 /** Describes the tables that belong in a copy. */
 export async function findSources(loss: Loss, session: Session): Promise<Source[]> {
@@ -57,27 +44,6 @@ export async function findSources(loss: Loss, session: Session): Promise<Source[
   const rows = await session.rows<{ json: string }>({ text: FIND_SOURCES, values });
   await session.rows('RESET search_path');
   return rows.map(({ json }) => JSON.parse(json));
-}
-
-/** Returns the state of each sequence that the role can both read and set. */
-export async function readSequences(session: Session): Promise<Sequence[]> {
-  const sequences: Sequence[] = [];
-  for (const found of await session.rows<Sequence>(FIND_SEQUENCES)) {
-    const read = `SELECT last_value::text AS last, is_called::text AS "isCalled" FROM ${found.name}`;
-    const [state] = await session.rows(read).catch(() => []);
-    if (state) sequences.push({ ...found, ...state });
-  }
-  return sequences;
-}
-
-/** Returns SQL that restores a sequence only if it has gone back, so that no value is issued twice. */
-export function advance(sequence: Sequence): string {
-  const isBehind = `sign(${sequence.increment}) * (${sequence.last}::numeric - pg_sequence_last_value(s)) > 0`;
-  return `${setBack(sequence)} WHERE coalesce(${isBehind}, true)`;
-}
-
-function setBack({ name, last, isCalled }: Sequence): string {
-  return `SELECT setval(s, ${last}, ${isCalled}) FROM to_regclass(${quoteLiteral(name)}) AS s`;
 }
 
 /**
