@@ -1,19 +1,18 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { compileRelease, CURRENT_RELEASE, FIRST_RELEASE, needsHistory } from '../release';
 import { compareTypes } from './compare-types';
+import { declarationsOf, publicModulesOf } from './modules';
 
-/** The public modules are browser.ts, page.ts, and the index.ts of lib and of each directory but tests. */
+/** Compares the public modules of a release with today's versions of them. */
 function changesSince(commit: string): string[] {
-  const dist = join(compileRelease(commit), 'lib/dist');
-  const modules = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter(
-    (file) => /^((\w+\/)*index|browser|page)\.d\.ts$/.test(file) && !file.includes('test/'),
-  );
-  assert.ok(modules.includes('index.d.ts'));
-  for (const file of modules) assert.ok(existsSync(`lib/dist/${file}`), `lib/${file} is gone.`);
-  return compareTypes(modules.map((file) => [join(dist, file), resolve('lib/dist', file)]));
+  const release = compileRelease(commit);
+  const files = publicModulesOf(commit).map(declarationsOf);
+  assert.ok(files.includes('lib/dist/index.d.ts'));
+  for (const file of files) assert.ok(existsSync(file), `${file} is gone.`);
+  return compareTypes(files.map((file) => [join(release, file), resolve(file)]));
 }
 
 // Each release passed this test against the one before it, so it stands for the earlier ones too.
