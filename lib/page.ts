@@ -1,2 +1,5 @@
-// The name under which browser.ts was first released.
+/**
+ * @deprecated Import browser.ts instead, which has the same exports. This module is kept because
+ *   browser.ts was first released under this name.
+ */
 export * from './browser';

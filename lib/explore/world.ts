@@ -44,6 +44,9 @@ export interface World<State> {
   /**
    * Despite the name, these properties are required only at the end, like those of `atEnd`. The
    * result includes a warning if one of them is temporarily false during a run.
+   *
+   * @deprecated Use `atEnd`, or use `invariants` if a property must hold in every state. This field
+   *   is kept because the worlds of release 0.1.0 have it, and so does `accountWorld`.
    */
   always?: WorldProperties<State>;
   /**

@@ -97,6 +97,19 @@ describe('the released library and notebooks', needsHistory, () => {
     assert.deepEqual(await types.check(cell, []), []);
   });
 
+  test('a cell that uses something deprecated gets no diagnostic', async (t) => {
+    const types = new Types(resolve('notebooks'));
+    t.after(() => types.close());
+    const cell = `
+    import { type Database, runRollout, type World } from '../lib';
+    declare const db: Database;
+    declare const world: World<number>;
+    await runRollout(db);
+    world.always;
+    function* answer(): Steps {}`;
+    assert.deepEqual(await types.check(cell, []), []);
+  });
+
   test('page.ts has its released functions, and classes have their methods', () => {
     for (const name of Object.keys(released)) {
       const current = require('../page')[name];

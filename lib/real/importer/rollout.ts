@@ -33,6 +33,9 @@ const STAGES: { stage: string; importer: ImporterName; sql: string }[] = [
  * Pod A acquires the lock for Monday's file, and its lease expires before it writes. Pod B imports
  * Tuesday's file, and then A resumes. All of this happens within one stage, so the result doesn't show
  * that three stages are enough.
+ *
+ * @deprecated Only the form with one argument is deprecated, and it is kept because earlier releases
+ *   of lesson 15 call it. Use `runRollout(postgres, 'across stages')`, which covers all four stages.
  */
 export function runRollout(postgres: Database): Promise<Record<string, string>[]>;
 /**
