@@ -6,8 +6,10 @@ import type { Verdict } from '../../checks/question';
 import { scoreQuestions } from '../../score';
 import { EXERCISES, questionsOf } from '../cells';
 import { runInOrder } from '../run/grade-class';
+import { notebookOf } from '../test/fixtures';
 import { MostMissed } from './most-missed';
 import { csvHeader, csvRow, jsonRow } from './output';
+import { gradesOf } from './record';
 import { report } from './report';
 import { chargedMs, SAMPLE_EVERY_MS, usageOf } from '../run/usage';
 
@@ -40,6 +42,19 @@ test("CSV has the first release's columns", () => {
     csvHeader(ids) + rows.map((row) => csvRow(row, ids)).join(''),
     `notebook,points,of,1.1,2.1,error\r\n'=cmd.ipynb,1,7,passed,,\r\nb.ipynb,,,,,"a, b"\r\n`,
   );
+});
+
+test('CSV has 0 for a notebook without points, and has its warning', () => {
+  const row = { notebook: 'a', ...graded('failed', 'failed', 'failed'), warning: 'it was copied' };
+  assert.equal(csvRow(row, []), 'a,0,7,Warning: it was copied\r\n');
+});
+
+test('a grade is recorded only for an exercise whose questions it has', () => {
+  const content = Buffer.from(notebookOf(' code '));
+  const grade = graded('passed', 'failed', 'not attempted');
+  const results = { '1.1': 'passed', '1.2': 'failed', '1.3': 'not attempted' };
+  assert.deepEqual(gradesOf('1', content, grade), [{ exercise: '1', results, code: ['code'] }]);
+  assert.deepEqual(gradesOf('2', content, grade), []);
 });
 
 test('any name stays text in a spreadsheet and a terminal, and survives in JSON', () => {

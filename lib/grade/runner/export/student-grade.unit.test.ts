@@ -1,41 +1,11 @@
-import { parse } from 'csv-parse/sync';
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { scoreQuestions } from '../../score';
-import { EXERCISES, questionsOf } from '../cells';
-import type { Found, LeftOut } from '../find/find-submissions';
-import type { Row } from '../run/grade-class';
-import { gradebookCsv } from './gradebook';
-import { gradescopeJson } from './gradescope';
-import type { Identity } from '../find/platform-names';
-import { exercisesSetIn, gradeStudent } from './student-grade';
+import { EXERCISES } from '../cells';
 import { NOT_AN_EXERCISE } from '../find/submission';
+import { type Graded, graded, gradeOf, refused } from '../test/graded';
+import { exercisesSetIn } from './student-grade';
 
 const [FIRST, SECOND] = EXERCISES;
-type Graded = [Found, Row];
-
-/** Returns a notebook in which every question of the exercises has the same result. */
-function graded(
-  notebook: string,
-  result: 'passed' | 'failed' | 'not attempted',
-  exercises = [FIRST],
-): Graded {
-  const outcome = { result, message: '**Why** `<b>`.', cell: 1 };
-  return [
-    { notebook, exercises, directory: '', isSolution: false, hasSolutionCells: false },
-    { notebook, ...scoreQuestions(exercises.flatMap(questionsOf), () => outcome) },
-  ];
-}
-
-const refused = (notebook: string, error: string): Graded => [
-  { notebook, error },
-  { notebook, error },
-];
-
-function gradeOf(notebooks: Graded[], exercises = [FIRST], leftOut: LeftOut[] = []) {
-  const found = notebooks.map(([each]) => each);
-  return gradeStudent({ found, leftOut }, new Map(notebooks), exercises);
-}
 
 function summaryOf(...args: Parameters<typeof gradeOf>) {
   const { results, hasError, notes } = gradeOf(...args);
@@ -168,57 +138,52 @@ test("a damaged notebook of an exercise that wasn't set is a note, but not an er
   }
 });
 
-function csvOf(identity: Omit<Identity, 'key'>, ...notebooks: Graded[]): string {
-  return gradebookCsv([{ key: '', ...identity, ...gradeOf(notebooks) }], [FIRST]);
-}
-
-test("the gradebook begins with Canvas's columns, and a name stays text", () => {
-  assert.equal(
-    csvOf({ name: '=A1\x1b', id: '12', login: '@a' }, graded('a', 'passed')),
-    "Student,ID,SIS User ID,SIS Login ID,Section,Exercise 1,Notes on Current Points\r\n'=A1\\u001b,12,,'@a,,10,\r\n",
-  );
+test("a notebook without a date isn't taken for an earlier attempt", () => {
+  const dated = graded('E_a_attempt_2026-09-30-23-00-00_a.ipynb', 'failed');
+  assert.deepEqual(summaryOf([dated, graded('b.ipynb', 'passed')]).slice(0, 2), [
+    [undefined],
+    true,
+  ]);
 });
 
-test("Moodle's participant number is never a user id, and an incomplete total is left empty", () => {
-  const fieldsOf = (...notebooks: Graded[]) => {
-    const csv = csvOf({ name: 'Jane Doe', participant: '7' }, ...notebooks);
-    const [row] = parse<Record<string, string>>(csv, { columns: true });
-    return [row.ID, row.Identifier, row.Grade, row['Last modified (grade)']];
-  };
-  assert.deepEqual(fieldsOf(graded('a', 'passed')), ['', 'Participant 7', '10', '']);
-  assert.equal(fieldsOf(graded('a', 'passed'), refused('b', "it's empty"))[2], '');
-  assert.equal(fieldsOf(graded('a', 'not attempted'))[2], '');
+test("a copy in a directory such as old-exercises isn't taken for the course's own file", () => {
+  const notebooks = [graded(`old-${FIRST.file}`, 'failed'), graded(FIRST.file, 'passed')];
+  assert.deepEqual(summaryOf(notebooks).slice(0, 2), [[10], false]);
 });
 
-test('a user name that the hub has shortened gets a note', () => {
-  const login = 'annabel.lee@exampl-3f2a1';
-  assert.match(csvOf({ name: login, login }, graded('a', 'passed')), /shortened/);
+test("one exercise that couldn't be graded is an error, but one that is missing is not", () => {
+  const [both, right] = [[FIRST, SECOND], graded('a', 'passed')];
+  const [staged] = graded('b', 'passed', [SECOND]);
+  const hanging: Graded = [staged, { notebook: 'b', error: 'it hangs' }];
+  assert.deepEqual(summaryOf([right, hanging], both).slice(0, 2), [[10, undefined], true]);
+  assert.deepEqual(summaryOf([right], both).slice(0, 2), [[10, undefined], false]);
 });
 
-test("Gradescope's file has a test for every question that was set, as plain text", () => {
+test("a damaged file is an error even beside a damaged exercise that wasn't set", () => {
+  const damaged = ['b', SECOND.file].map((name) => refused(name, "it's empty"));
+  assert.equal(summaryOf([graded('a', 'passed'), ...damaged])[1], true);
+});
+
+test('an exercise was set if one student has begun it, or if nobody has begun any', () => {
+  const untouched = graded('bo', 'not attempted', [SECOND]);
+  const others = [graded('ann', 'passed'), graded('cy', 'failed', [SECOND])];
+  assert.deepEqual(exercisesSetIn(new Map([untouched, ...others])), [FIRST, SECOND]);
+  assert.deepEqual(exercisesSetIn(new Map([untouched])), [SECOND]);
+});
+
+test('a written answer counts as work, but only on its own exercise', () => {
   const both = [FIRST, SECOND];
-  const { tests, ...file } = JSON.parse(gradescopeJson(gradeOf([graded('a', 'passed')], both)));
-  assert.deepEqual(file, {
-    score: 10,
-    output: "Your submission earned 10 of 24 points.\n\nExercise 2 wasn't found.",
-    output_format: 'text',
-    test_output_format: 'text',
-    test_name_format: 'text',
-  });
-  assert.deepEqual(
-    tests,
-    both.flatMap(questionsOf).map(({ id, title, points }) => ({
-      number: id,
-      name: title,
-      max_score: points,
-      ...(id.startsWith('1.')
-        ? { score: points, status: 'passed', output: '' }
-        : { score: 0, status: 'failed', output: "Exercise 2 wasn't found." }),
-    })),
-  );
+  const [found, row] = graded('a', 'not attempted', both);
+  const written: Graded = [found, { ...row, writtenAnswers: [{ id: '2.5', text: 'Mine.' }] }];
+  assert.deepEqual(summaryOf([written], both)[0], [undefined, 0]);
 });
 
-test("Gradescope's file explains a wrong answer without Markdown's bold markers", () => {
-  const { tests } = JSON.parse(gradescopeJson(gradeOf([graded('a', 'failed')])));
-  assert.deepEqual([tests[0].score, tests[0].status, tests[0].output], [0, 'failed', 'Why `<b>`.']);
+test('an answer that was deleted or misplaced counts as work', () => {
+  const [found, row] = graded('a', 'not attempted');
+  assert.ok('questions' in row);
+  const [first, ...rest] = row.questions;
+  for (const change of [{ cell: undefined }, { note: 'It is in a Markdown cell.' }]) {
+    const questions = [{ ...first, ...change }, ...rest];
+    assert.deepEqual(summaryOf([[found, { ...row, questions }]]), [[0], false, '']);
+  }
 });
