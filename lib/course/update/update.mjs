@@ -31,6 +31,8 @@ const RELOAD =
   "If a notebook is open in JupyterLab, don't save it. Choose File > Reload Notebook from Disk, and restart its kernel.";
 const SHARE = 'To give the new library to all users, run `sudo npm run share` as you did before.';
 const RESTART = 'If you started JupyterLab with `npm start`, stop it and run that command again.';
+const AFTER_AN_UPDATE =
+  "An update can't fix code that you copied from the course, such as a lock recipe, so read lib/course/README.md#after-an-update to see what else you may need to do.";
 
 /**
  * Runs `npm run update` with these arguments. Throws an error whose message is meant for the
@@ -93,7 +95,7 @@ function updateFrom(named) {
   console.log(
     changes.length === 0 && !existsSync(BACKUP)
       ? `The course is up to date.\n${describeSource(releases.source)}`
-      : `The course is updated. ${isSharedInstallation() ? SHARE : RESTART}`,
+      : `The course is updated. ${isSharedInstallation() ? SHARE : RESTART}\n${AFTER_AN_UPDATE}`,
   );
 }
 
