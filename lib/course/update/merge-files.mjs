@@ -131,6 +131,7 @@ function mergeLines(base, mine, theirs) {
     writeFiles(cwd, new Map(Object.entries({ base, mine, theirs })));
     const { status, stdout } = spawnSync('git', ['merge-file', '-p', 'mine', 'base', 'theirs'], {
       cwd,
+      maxBuffer: Infinity,
     });
     return status === 0 ? { ...theirs, content: stdout } : undefined;
   });
