@@ -35,6 +35,15 @@ const cases: [
   ['each side deleted a cell', { a: 'a', b: 'b' }, { a: 'a' }, { b: 'b' }, '', 0],
   ['the course dropped an answer', { a: 'a' }, { a: 'A' }, {}, 'A', 1],
   ['an answer with a new id follows its changed stub', { a: 'a' }, { x: 'A' }, { a: 's' }, 'sA', 1],
+  ['the learner changed only white space', { a: 'a' }, { a: ' a' }, { a: 'A' }, ' a', 1],
+  [
+    'the learner gave a cell the text of one that they deleted',
+    { a: 'a', b: 'b' },
+    { b: 'a' },
+    { a: 'a', b: 'B' },
+    'a',
+    1,
+  ],
   [
     'an editor replaced the ids',
     { a: 'a', b: 'b' },
@@ -65,6 +74,32 @@ test('where both changed the imports, both run', () => {
     a: `import { ${names} } from 'x';`,
   }));
   assert.match(code(merge(...sides).notebook).join(), /theirs.*mine/);
+});
+
+test("a new stub doesn't run just because it begins with an import", () => {
+  const sides = ['stub', 'answer', 'new stub'].map((body) => ({ a: `import 'x';\n${body}` }));
+  assert.deepEqual(code(merge(...sides).notebook), [sides[1].a]);
+});
+
+test('a cell that the learner has turned into Markdown counts as edited', () => {
+  const mine = notebookOf({ a: 'a' });
+  mine.cells[0].cell_type = 'markdown';
+  const { notebook } = mergeNotebook(notebookOf({ a: 'a' }), mine, notebookOf({ a: 'A' }));
+  assert.deepEqual(notebook.cells.at(-1), mine.cells[0]);
+});
+
+test("an answer stays if the course changes only its cell's metadata, even to false", () => {
+  const theirs = notebookOf({ a: 'stub' });
+  theirs.cells[0].metadata = { deletable: false };
+  const { notebook } = mergeNotebook(
+    notebookOf({ a: 'stub' }),
+    notebookOf({ a: 'answer' }),
+    theirs,
+  );
+  assert.deepEqual(
+    [code(notebook), notebook.cells[0].metadata],
+    [['answer'], { deletable: false }],
+  );
 });
 
 test("the learner's outputs stay, unless the course changed the cell", () => {

@@ -12,14 +12,15 @@ function fileWith(sources: Sources) {
   return fileOf({ ...notebookOf({}), cells });
 }
 
+const SIDES = {
+  base: fileWith([['job', 'old\nstub']]),
+  mine: fileWith([['job', 'old\nanswer']]),
+  theirs: fileWith([['job', 'new\nstub']]),
+};
+
 /** Replays one pull, and returns the cells' text, with `notice` in place of a notice's text. */
 function replay(result: Sources, saved: Sources): string[] | undefined {
-  const pull = {
-    base: fileWith([['job', 'old\nstub']]),
-    mine: fileWith([['job', 'old\nanswer']]),
-    theirs: fileWith([['job', 'new\nstub']]),
-    result: fileWith(result),
-  };
+  const pull = { ...SIDES, result: fileWith(result) };
   const cells = replayPulls('a.ipynb', [pull], fileWith(saved))?.notebook.cells;
   return cells?.map((cell) => (cell.id!.startsWith('update-') ? 'notice' : sourceOf(cell)));
 }
@@ -50,4 +51,17 @@ test("the answer survives if the learner has deleted the course's copy of a dupl
 
 test("nothing is replayed once the learner has taken the course's version", () => {
   assert.equal(replay(SPLICED, [['job', 'new\nstub']]), undefined);
+});
+
+const UNREADABLE = { ...SIDES, result: { content: Buffer.from('{') } };
+
+test('nothing is replayed once the learner has repaired an unreadable notebook', () => {
+  assert.equal(replayPulls('a.ipynb', [UNREADABLE], fileWith([['job', 'repaired']])), undefined);
+});
+
+test('what was typed into an unreadable notebook is still set aside after another pull', () => {
+  const typed = { content: Buffer.from('{ typed') };
+  const theirs = fileWith([['job', 'newer\nstub']]);
+  const second = { base: SIDES.theirs, mine: typed, theirs, result: typed };
+  assert.equal(replayPulls('a.ipynb', [UNREADABLE, second], typed)?.setAside, typed);
 });

@@ -6,6 +6,7 @@ import { Directory, notebookOf, textOf } from './scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
 const UP_TO_DATE = /^The course is up to date\.\n.*\n$/;
+const ADVICE = /^The course is updated\..*\n.* read lib\/course\/README\.md#after-an-update /m;
 const EXERCISE = 'exercises/1-a.ipynb';
 const ANSWERS = { first: 'my first', second: 'my second', added: 'my note' };
 
@@ -111,6 +112,32 @@ test('work from before and after a conflict is kept', (t) => {
   assert.equal(mine.cells(mine.keptIn('exercises')[0]).first, 'my first');
 });
 
+test('an answer that is only staged is backed up', (t) => {
+  const { mine } = courses(t);
+  const staged = mine.read(EXERCISE);
+  mine.sh('git add .');
+  mine.edit(EXERCISE, { first: 'second try' });
+  mine.run('node', MAIN);
+  assert.equal(mine.sh(`cat .lease-lab/backups/*/staged/${EXERCISE}`), staged);
+});
+
+test('a notebook that was damaged after a conflict is rebuilt from its version before the pull', (t) => {
+  const { mine } = courses(t);
+  const before = mine.read(EXERCISE);
+  mine.sh(STASH);
+  mine.write({ [EXERCISE]: '{' }).run('node', MAIN, '--rescue');
+  assertUpdated(mine);
+  assert.equal(mine.sh(`cat .lease-lab/backups/*/before-the-pull/${EXERCISE}`), before);
+});
+
+test("an answer that was typed between a stash's marks and the update is kept", (t) => {
+  const { mine } = courses(t);
+  mine.sh(`${STASH}; git add .`);
+  mine.write({ [EXERCISE]: mine.read(EXERCISE).replace('my first', 'second try') });
+  mine.run('node', MAIN);
+  assert.equal(mine.cells(EXERCISE).first, 'second try');
+});
+
 test('reset ends a merge, and keeps a copy that opens', (t) => {
   const { course, mine } = courses(t);
   mine.sh(STASH);
@@ -184,7 +211,7 @@ for (const [kind, commands] of Object.entries(copies)) {
     const learner = root.at('learner').write({ [lesson]: textOf(worked) });
     learner.sh(commands);
 
-    learner.run('node', MAIN, '../course');
+    assert.match(learner.run('node', MAIN, '../course'), ADVICE);
     const [removal, edited, added, rewritten, change, ...rest] = Object.values(
       learner.cells(lesson),
     );
@@ -207,13 +234,22 @@ for (const [kind, commands] of Object.entries(withoutHistory)) {
     const { mine } = courses(t);
     mine.write({ 'exercises/helper.ts': 'mine' }).sh(commands);
     assert.match(mine.attempt('node', MAIN).stderr, /doesn't know where it came from/);
-    mine.run('node', MAIN, '../course');
+    assert.match(mine.run('node', MAIN, '../course'), ADVICE);
     const { first, second, added } = mine.cells(EXERCISE);
     assert.deepEqual({ first, second, added }, ANSWERS);
     assert.deepEqual([mine.read('lib/new.ts'), mine.read('exercises/helper.ts')], ['new', 'mine']);
     assert.match(mine.run('node', MAIN), UP_TO_DATE);
   });
 }
+
+test("in a zip, a file that the course has dropped can become the learner's own", (t) => {
+  const { mine } = courses(t);
+  mine.sh('rm -rf .git');
+  mine.run('node', MAIN, '../course');
+  mine.write({ 'lib/dropped.ts': 'mine' });
+  assert.match(mine.run('node', MAIN), UP_TO_DATE);
+  assert.equal(mine.read('lib/dropped.ts'), 'mine');
+});
 
 test("a wrong source, or the learner's own merge, changes nothing", (t) => {
   const { root, mine } = courses(t);
