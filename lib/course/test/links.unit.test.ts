@@ -42,6 +42,12 @@ describe('the lessons and the manuals', needsShipped(), () => {
     });
   }
 
+  test('the heading that `npm run update` points to exists', () => {
+    const source = readFileSync('lib/course/update/update.mjs', 'utf8');
+    const [, manual, anchor] = /(\S+\.md)#([\w-]+)/.exec(source)!;
+    assert.ok(anchorsIn(manual).includes(anchor), `${manual} has no heading for #${anchor}.`);
+  });
+
   test('the contents list the core course and then the optional lessons, and mark the two-hour path', () => {
     const [optional, core] = partition(manifest, 'optional');
     const rows = readFileSync(CONTENTS, 'utf8').match(/^\|.*\.ipynb\).*$/gm)!;
