@@ -21,7 +21,7 @@
 //     lease.throwIfExpired();
 //     console.log(`Send the token ${lease.token} with every request.`);
 //   });
-//   await pools.end(); // Do this when your program shuts down.
+//   await pools.end(); // Do this at shutdown, once every call has ended.
 //
 // Limits:
 //
@@ -79,10 +79,11 @@ export function createLockPools(
   // Holders keep their connections, because the server may later be full.
   const holders = createPool({ ...config, idleTimeoutMillis: 0 });
   // After a failure, we test all idle connections at once, because each silent
-  // connection would otherwise delay a renewal by 5 s.
+  // one would delay a renewal by 5 s. The long timeout spares the slow ones.
+  const probe = { text: 'SELECT 1', query_timeout: 20_000 };
   holders.on('release', (error) => {
     let count = error ? holders.idleCount : 0;
-    while (count-- > 0) holders.query('SELECT 1', () => {});
+    while (count-- > 0) holders.query({ ...probe }, () => {});
   });
   const end = async () => {
     await Promise.all([waiters.end(), holders.end()]);

@@ -90,20 +90,23 @@ const RELEASE = `-- release
 
 export function redisLock(redis: Redis, name: string): LockService {
   const [key, counter] = [`lock:${name}`, `token:${name}`];
+  // These owners may hold the lock, because Redis may have seen their request.
+  const owners = new Set<string>();
   return {
     async acquire(owner, ttlMs) {
+      if (redis.status === 'ready') owners.add(owner);
       const token = await redis.eval(ACQUIRE, 2, key, counter, owner, ttlMs);
+      owners[token === null ? 'delete' : 'add'](owner);
       return token === null ? null : Number(token);
     },
     renew: async (owner, ttlMs) =>
       Number(await redis.eval(RENEW, 1, key, owner, ttlMs)) === 1,
     release(owner) {
       const send = () => redis.eval(RELEASE, 1, key, owner);
-      const isEarly =
-        redis.status === 'ready' || redis.options.autoResendUnfulfilledCommands;
+      const mayHold = owners.delete(owner);
       return send().catch(() => {
-        // A release that fails early in an outage is also sent after it.
-        if (isEarly && redis.status !== 'ready') {
+        // A long outage discards queued requests, so we also release after it.
+        if (mayHold && redis.status !== 'ready') {
           redis.once('ready', () => send().catch(() => {}));
         }
         return send();

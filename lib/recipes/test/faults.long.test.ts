@@ -34,12 +34,14 @@ const TABLE: [server: 'PostgreSQL' | 'Redis', Fault, lengthsMs: number[], poolSi
   ['PostgreSQL', 'silence', [0], [1, 2, 3, 6]],
   ['PostgreSQL', 'silence', [7000], [3]],
   ['PostgreSQL', 'a full server', [Infinity], [1, 2, 4]],
+  ['PostgreSQL', 'a stall and a full server', [3000, 12_000], [5]],
 ];
 
 const ROWS = TABLE.flatMap(([server, fault, lengthsMs, poolSizes]) =>
   lengthsMs.flatMap((lengthMs) =>
     poolSizes.flatMap((poolSize) =>
-      MOMENTS.flatMap((moment) => {
+      // After a stall, only a holder is sure to have a connection left.
+      (fault.startsWith('a stall') ? ['while holding'] : MOMENTS).flatMap((moment) => {
         // A client notices silence only when a request times out.
         const delayMs = lengthMs + (fault.startsWith('silence') ? REQUEST_TIMEOUT_MS : 0);
         const delaysGrant = moment.endsWith('acquire') && delayMs > 3000;

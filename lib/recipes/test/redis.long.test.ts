@@ -37,15 +37,18 @@ test('the client has timeouts, and can replace a silent connection before a requ
   assert.deepEqual([commandTimeout, socketTimeout, retryStrategy!(1)], [5000, 4000, 500]);
 });
 
-test('releases do not pile up during a long outage, or while the server rejects them', async (t) => {
+test('releases do not pile up for calls that began in an outage, or while the server rejects them', async (t) => {
   captureLog(t);
   const { server, client } = await start(t, []);
   const [lock, listeners] = [redisLock(client, 'job'), client.listenerCount('ready')];
+  await lock.acquire('a', HOUR);
+  await client.del('lock:job');
   await client.hset('lock:job', 'the wrong', 'type');
   await assert.rejects(lock.release('a'), /WRONGTYPE/);
   await server.crash();
-  for (let attempt = 0; attempt <= 10; attempt++) await next(client, 'reconnecting');
-  await assert.rejects(lock.release('a'), /max retries per request/);
+  await next(client, 'reconnecting');
+  const calls = [lock.acquire('b', HOUR), lock.release('b')];
+  await Promise.all(calls.map((call) => assert.rejects(call, /max retries per request/)));
   assert.deepEqual([client.listenerCount('ready'), client.getMaxListeners()], [listeners, 0]);
 });
 

@@ -98,6 +98,8 @@ const FAULTS = {
   'failed logins': { toOpen: close, toNew: refuse },
   'silence and failed logins': { toOpen: ignore, toNew: refuse },
   'a full server': { toOpen: undefined, toNew: close },
+  /** The open connections recover when the fault ends, but the server stays full. */
+  'a stall and a full server': { toOpen: undefined, toNew: close },
 };
 export type Fault = keyof typeof FAULTS;
 
@@ -105,6 +107,7 @@ export type Fault = keyof typeof FAULTS;
 export async function startFaultyProxy(t: TestContext, url: string) {
   const clients: Socket[] = [];
   const servers = new Map<Socket, Socket>();
+  let stalled: Socket[] = [];
   let toNew: ((socket: Socket) => void) | undefined;
   const proxy = createServer((client) => {
     clients.push(client.on('error', () => {}));
@@ -123,6 +126,8 @@ export async function startFaultyProxy(t: TestContext, url: string) {
     begin(fault: Fault): void {
       const { toOpen } = FAULTS[fault];
       toNew = FAULTS[fault].toNew;
+      if (fault === 'a stall and a full server') stalled = [...clients];
+      for (const client of stalled) client.cork();
       if (!toOpen) return;
       for (const [client, server] of servers) {
         close(server.unpipe(client));
@@ -130,7 +135,10 @@ export async function startFaultyProxy(t: TestContext, url: string) {
       }
     },
     /** Lets new connections work again. The connections that the fault broke stay broken. */
-    end: () => void (toNew = undefined),
+    end(): void {
+      for (const client of stalled) client.uncork();
+      if (stalled.length === 0) toNew = undefined;
+    },
   };
 }
 
