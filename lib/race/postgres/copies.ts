@@ -1,10 +1,11 @@
-// Copies the tables whose rows the user's SQL would destroy. race never deletes or replaces a copy.
+// Copies the tables whose rows the user's SQL would destroy. race never deletes a copy that it has announced.
 import { createHash } from 'node:crypto';
 import { RaceError } from '../core/errors';
 import * as say from './copy-messages';
 import type { Copy, CopyStore, Entry } from './copy-store';
+import { BRIEFLY } from './dry-run';
 import { bytesOf, EXACT_TEXT, fit, hasCopy, type Measured, measure, rowsOf } from './measure';
-import { BRIEFLY, type Loss, type Rehearsal } from './rehearsal';
+import type { Loss, Rehearsal } from './rehearsal';
 import { findSources, restoreOf, type Source } from './restore';
 import { readSequences, type Sequence } from './sequences';
 import type { Session } from './session';
@@ -46,7 +47,9 @@ export class Protection {
   #omitted: Measured[] = [];
   /** The copy that has the current rows of `#safe`, unless they need none. */
   #id?: number;
-  /** The view of a new copy that may still include tables which the reset leaves alone. */
+  /** The tables that are empty, or exactly as an earlier search left them. */
+  #leftovers: Measured[] = [];
+  /** The view of a new copy that has every table, because we don't know yet which ones the reset changes. */
   #viewToNarrow?: string;
   readonly #session: Session;
 
@@ -59,7 +62,7 @@ export class Protection {
     this.#session = store.session;
   }
 
-  /** Makes and announces the copy, and returns whether any table is protected. */
+  /** Makes the copy, and returns whether any table is protected. */
   async begin(sources: Source[]): Promise<boolean> {
     const { rehearsal, store, loss } = this;
     try {
@@ -78,9 +81,9 @@ export class Protection {
         return false;
       }
     }
-    if (this.#id) say.announce(loss, this.#safe, `SELECT ${store.schema}.restore(${this.#id});`);
+    if (this.#id && !this.#viewToNarrow) this.#announce(this.#safe);
     if (this.#omitted.length > 0) say.warnOfLimit(loss, this.#omitted, store.schema);
-    return this.#safe.length > 0;
+    return this.#safe.length > 0 && (!store.isNew || this.#id !== undefined);
   }
 
   /** If the rehearsal couldn't tell which tables the scripts change, the first real reset shows it. */
@@ -88,21 +91,38 @@ export class Protection {
     const view = this.#viewToNarrow;
     if (!view) return;
     this.#viewToNarrow = undefined;
+    if (!(await this.#stillExists())) return;
     const digests = await this.#readDigests();
     const changed = this.#safe.filter((table) => digests.get(table) !== table.digest);
-    if (changed.length === this.#safe.length) return;
-    await this.#inTransaction(() => this.store.narrow(this.#entryOf(changed, view), view)).catch(
-      (error: Error) => say.warnOfWideCopy(this.#id!, error.message),
-    );
+    const kept = changed.every((table) => this.#leftovers.includes(table)) ? [] : changed;
+    try {
+      await this.#inTransaction(() => this.store.narrow(this.#entryOf(kept, view), view));
+    } catch (error) {
+      this.#announce(this.#safe);
+      return say.warnOfWideCopy(this.#id!, (error as Error).message);
+    }
+    this.#safe = [...new Set([...kept, ...this.#leftovers])];
+    if (kept.length > 0) return this.#announce(kept);
+    if (this.store.isNew) this.#safe = [];
   }
 
   /** Records what the search has left in the tables, because those rows need no further copy. */
   async afterLastRun(): Promise<void> {
-    const copies = await this.store.list().catch(() => []);
-    if (copies.length === 0) return say.warnOfNoCopy(this.#safe, say.DROPS_COPIES);
+    if (this.#safe.length === 0 || !(await this.#stillExists())) return;
     const digests = [...(await this.#readDigests())];
-    const leftovers = new Map(digests.map(([table, digest]) => [this.#keyOf(table), digest]));
+    const leftovers = new Map(digests.map(([{ name }, digest]) => [name, digest]));
     await this.#inTransaction(() => this.store.writeLeftovers(leftovers));
+  }
+
+  /** Warns if the scripts have dropped the copies, although the rehearsal didn't show that. */
+  async #stillExists(): Promise<boolean> {
+    if (await this.store.list().catch(() => undefined)) return true;
+    say.warnOfNoCopy(this.#safe.splice(0), say.DROPS_COPIES);
+    return false;
+  }
+
+  #announce(tables: Measured[]): void {
+    say.announce(this.loss, tables, `SELECT ${this.store.schema}.restore(${this.#id});`);
   }
 
   async #copy(sources: Source[]): Promise<void> {
@@ -112,7 +132,10 @@ export class Protection {
     const copies = store.isNew ? [] : await store.list();
     const leftovers = store.isNew ? new Map() : await store.readLeftovers();
     const small = tables.filter(({ digest }) => digest);
-    const isLeftover = small.every((table) => leftovers.get(this.#keyOf(table)) === table.digest);
+    this.#leftovers = small.filter(
+      ({ name, bytes, digest }) => bytes === 0 || leftovers.get(name) === digest,
+    );
+    const isLeftover = this.#leftovers.length === small.length;
     // An earlier copy can't stand in for one that has to be narrowed.
     const same = loss.obstacle
       ? undefined
@@ -152,11 +175,6 @@ export class Protection {
     };
   }
 
-  /** A table that was removed from a narrowed copy is only safe from the same scripts. */
-  #keyOf({ name }: Source): string {
-    return this.loss.obstacle ? `${name} ${hash(this.rehearsal.scripts)}` : name;
-  }
-
   /** Leaves out the tables that have become too large or unreadable. */
   async #readDigests(): Promise<Map<Measured, string>> {
     const digests = new Map<Measured, string>();
@@ -179,11 +197,11 @@ export class Protection {
 }
 
 function digestOf(tables: Measured[]): string {
-  return hash(
-    tables.map(({ name, columns, hasPolicy, digest }) => [name, columns, hasPolicy, digest]),
-  );
-}
-
-function hash(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex');
+  const contents = tables.map(({ name, columns, hasPolicy, digest }) => [
+    name,
+    columns,
+    hasPolicy,
+    digest,
+  ]);
+  return createHash('sha256').update(JSON.stringify(contents)).digest('hex');
 }

@@ -8,21 +8,23 @@ import type { Source } from './restore';
 type Named = { name: string };
 
 const MAX_NAMES = 10;
+const MANY_ROWS = `This search may delete or overwrite more than ${FEW_ROWS} rows`;
 const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
 const HAS_POLICY =
   'the copy omits rows that row-level security hides. Restoring just reinserts the missing rows, ' +
   'so a table without a key gets both the old and the new version of an updated row';
 
-export const DROPS_COPIES = 'the reset empties every schema, so there is nowhere to keep a copy';
+export const DROPS_COPIES =
+  'the reset drops the objects in every schema, so there is nowhere to keep a copy';
 
 /** Says what has been copied, and how to restore it. */
-export function announce(loss: Loss, sources: Source[], restore: string): void {
+export function announce({ obstacle }: Loss, sources: Source[], restore: string): void {
   const role = sources.every(({ isOwned }) => isOwned) ? '' : ' as a superuser';
-  const narrowing = loss.obstacle
-    ? 'The copy will keep only the tables that the first reset changes. '
-    : '';
+  const news = obstacle
+    ? `The reset has changed ${namesOf(sources)}, which race had copied beforehand`
+    : `${MANY_ROWS}, so race has copied ${namesOf(sources)}`;
   console.error(
-    `${causeOf(loss)}, so race has copied ${namesOf(sources)}. ${narrowing}To restore these tables to their ` +
+    `${news}. To restore these tables to their ` +
       `state before this search, discarding later changes, run this${role}:\n  ${restore}\nYou can't restore ` +
       `it after the tables' columns have changed. If you restore several copies, start with the newest. ${IF_DISPOSABLE}`,
   );
@@ -65,7 +67,7 @@ export function refusal(loss: Loss, tables: Named[]): RaceError {
 function causeOf({ obstacle }: Loss): string {
   return obstacle
     ? `It isn't possible to predict which rows this search will destroy (${shorten(obstacle, 200)})`
-    : `This search may delete or overwrite more than ${FEW_ROWS} rows`;
+    : MANY_ROWS;
 }
 
 function namesOf(tables: Named[]): string {

@@ -18,7 +18,9 @@ const BYTES_PER_VIEW = 2 ** 20;
 /** Each role has its own schema, because it may be able to read rows that other roles must not see. */
 const CHOOSE_SCHEMA = `
   SELECT name,
-    (SELECT relkind::text FROM pg_class WHERE relnamespace = to_regnamespace(name) AND relname = 'copies') AS kind
+    (SELECT relkind::text FROM pg_class WHERE relnamespace = to_regnamespace(name) AND relname = 'copies') AS kind,
+    (SELECT string_agg('REFRESH MATERIALIZED VIEW ' || oid::regclass, ';') FROM pg_class
+      WHERE relnamespace = to_regnamespace(name) AND NOT relispopulated) AS populate
   FROM pg_roles AS role, concat('${COPIES}', (SELECT '_' || role.oid FROM pg_namespace
     WHERE nspname = '${COPIES}' AND nspowner <> role.oid)) AS name WHERE rolname = current_user`;
 
@@ -47,10 +49,12 @@ export class CopyStore {
 
   /** Finds the role's schema, and converts it if release 1.0.0 made it. */
   static async open(session: Session): Promise<CopyStore> {
-    const [{ name, kind }] = await session.rows<Record<string, string>>(CHOOSE_SCHEMA);
+    const [{ name, kind, populate }] = await session.rows<Record<string, string>>(CHOOSE_SCHEMA);
     const store = new CopyStore(name, !kind, session);
     // If the conversion fails, the old copies still restore, and a search that needs a new one warns.
     if (kind === 'r') await session.errorCodeOf(store.#convertTables());
+    // After a dump without data has been loaded, the views are unreadable until they are refreshed.
+    if (populate) await session.errorCodeOf(populate);
     return store;
   }
 
@@ -85,11 +89,16 @@ export class CopyStore {
     );
   }
 
-  /** Replaces the entry of a copy with one that has fewer tables, and deletes the other tables' rows. */
+  /** Reduces a new copy to the tables of this entry. If there are none, it leaves no trace of the copy. */
   async narrow(entry: Entry, view: string): Promise<void> {
+    const isEmpty = entry.tables.length === 0;
+    if (isEmpty && this.isNew)
+      return void (await this.session.rows(`DROP SCHEMA ${this.schema} CASCADE`));
     const deleteRows = `DELETE FROM ${this.#staged} WHERE copy = ${entry.id} AND name <> ALL (${arrayOf(entry.tables)})`;
-    const updateEntry = `UPDATE ${this.#staged} SET (bytes, digest, restore, tables, emptied) = (${valuesOf(entry)})
-      WHERE id = ${entry.id}`;
+    const change = isEmpty
+      ? `DELETE FROM ${this.#staged}`
+      : `UPDATE ${this.#staged} SET (bytes, digest, restore, tables, emptied) = (${valuesOf(entry)})`;
+    const updateEntry = `${change} WHERE id = ${entry.id}`;
     await this.session.rows(
       `${this.#edit(view, ROWS, deleteRows)}; ${this.#edit('copies', CATALOGUE, updateEntry)}`,
     );
@@ -115,11 +124,18 @@ export class CopyStore {
 
   /** A materialized view can't be written to, so a statement changes a table from which it is refilled. */
   #edit(view: string, columns: string, statement = ''): string {
+    const name = `${this.schema}.${view}`;
+    // Somebody who has listed the copies may still be in that transaction, which blocks a plain refresh.
+    const refresh =
+      view === 'copies'
+        ? `DO $$ BEGIN CREATE UNIQUE INDEX IF NOT EXISTS copies_id ON ${name} (id);
+            REFRESH MATERIALIZED VIEW CONCURRENTLY ${name};
+          EXCEPTION WHEN insufficient_privilege THEN REFRESH MATERIALIZED VIEW ${name}; END $$`
+        : `REFRESH MATERIALIZED VIEW ${name}`;
     return `CREATE UNLOGGED TABLE ${this.#staged} (${columns});
-      CREATE MATERIALIZED VIEW IF NOT EXISTS ${this.schema}.${view} AS
+      CREATE MATERIALIZED VIEW IF NOT EXISTS ${name} AS
         SELECT * FROM ${this.schema}.contents('${view}') AS (${columns});
-      INSERT INTO ${this.#staged} TABLE ${this.schema}.${view}; ${statement};
-      REFRESH MATERIALIZED VIEW ${this.schema}.${view}; DROP TABLE ${this.#staged}`;
+      INSERT INTO ${this.#staged} TABLE ${name}; ${statement}; ${refresh}; DROP TABLE ${this.#staged}`;
   }
 
   /** Outside `#edit`, a view reads itself, so that it keeps its rows if somebody else refreshes it. */

@@ -1,21 +1,14 @@
 // Finds the tables whose rows the user's SQL would destroy, by running it and then rolling back.
-import type { DatabaseError } from 'pg';
-import type { ParsedStatement } from './parser';
+import { BRIEFLY, dryRun } from './dry-run';
 import type { Script } from './preflight';
 import { advance, type Sequence } from './sequences';
 import type { Session } from './session';
-import { affectsNoRow, mayLoseRows, namesAsTarget } from './skipped-statements';
+import { namesAsTarget } from './skipped-statements';
 import { COPIES, SCHEMA } from './sql';
-import { analyse } from './statements';
 import type { StoredCode } from './stored-code';
 
 /** The scripts may delete or overwrite this many rows without a copy being made. */
 export const FEW_ROWS = 100;
-
-/** Another session may have locked something that the scripts don't need, so we wait only briefly. */
-export const BRIEFLY = 'SET LOCAL lock_timeout = 100';
-
-const LOCK_NOT_AVAILABLE = '55P03';
 
 /** Statements such as TRUNCATE and DROP COLUMN don't count rows, but they change the `version`. */
 const FIND_TABLES = `
@@ -46,16 +39,10 @@ export interface Loss {
   obstacle?: string;
 }
 
-/** Why some statements couldn't be rehearsed, and the code that they would have run. */
-interface Obstacle {
-  reason: string;
-  code: string;
-}
-
 /** Finds out what the scripts would delete or overwrite, without changing the database. */
 export class Rehearsal {
   constructor(
-    readonly scripts: Script[],
+    private readonly scripts: Script[],
     private readonly storedCode: StoredCode,
     private readonly session: Session,
   ) {}
@@ -68,7 +55,7 @@ export class Rehearsal {
   /** @param sequences the current state of the sequences, which a rollback alone wouldn't restore */
   async findLoss(sequences: Sequence[]): Promise<Loss> {
     const before = await this.session.rows<Table>(FIND_TABLES);
-    const obstacle = await this.#runScripts(sequences);
+    const obstacle = await dryRun(this.scripts, this.storedCode, sequences, this.session);
     // The scripts may have changed the role or the search path, which would change the tables' descriptions.
     await this.session.rows('RESET SESSION AUTHORIZATION; RESET ROLE; RESET search_path');
     const after = await this.session.rows<Table>(FIND_TABLES);
@@ -109,63 +96,10 @@ export class Rehearsal {
     };
   }
 
-  /** Returns whether the scripts insert at least half as many rows as a table has, as they do if it holds their own seed. */
+  /** Returns whether the scripts insert nearly as many rows as a table has, as they do if it holds their own seed. */
   async isRefilled(table: Table): Promise<boolean> {
-    const maxRows = 2 * Number(table.inserts);
+    const maxRows = Math.floor(1.1 * Number(table.inserts));
     return (await this.#countRows(table, maxRows + 1)) <= maxRows;
-  }
-
-  /** Leaves a transaction open, in which every statement has run that is able to run in one. */
-  async #runScripts(sequences: Sequence[]): Promise<Obstacle | undefined> {
-    const { scripts, storedCode, session } = this;
-    const statements = scripts
-      .flatMap(({ text }) => analyse(text).statements)
-      .filter(({ type }) => !/^(Transaction|Vacuum)Stmt$/.test(type));
-    const codeOf = ({ text }: ParsedStatement): string =>
-      [text, ...storedCode.sourcesReachedFrom(analyse(text).effects)].join(';');
-    const events = scripts.flatMap(({ text }) => [
-      ...storedCode.reachedFrom(analyse(text).effects).events,
-    ]);
-    const [{ track_counts }] = await session.rows('SHOW track_counts');
-    const hindrance = events.some((event) => event.startsWith('call dblink'))
-      ? "a rollback doesn't undo dblink"
-      : track_counts === 'off' && 'track_counts is off';
-    if (hindrance) return { reason: hindrance, code: statements.map(codeOf).join(';') };
-
-    await session.rows(`BEGIN; ${BRIEFLY}`);
-    // A rollback doesn't undo nextval, unless ALTER has replaced the sequence. Only its owner can do that.
-    for (const { name, increment } of sequences) {
-      await this.#attempt(`ALTER SEQUENCE ${name} INCREMENT ${increment}`);
-    }
-    await session.rows('RESET lock_timeout');
-    let reason: string | undefined;
-    let isUncertain = false;
-    const skipped: string[] = [];
-    let failure: DatabaseError | undefined;
-    for (const statement of [
-      ...statements,
-      ...analyse('SET CONSTRAINTS ALL IMMEDIATE').statements,
-    ]) {
-      // After one wait for a lock has timed out, every other statement might wait for as long.
-      if (failure?.code !== LOCK_NOT_AVAILABLE) {
-        failure = await this.#attempt(analyse(statement.text).simulatedText);
-      }
-      if (failure && !affectsNoRow(statement)) {
-        reason ??= failure.message;
-        skipped.push(codeOf(statement));
-      }
-      // After a failed INSERT, for example, a later DELETE may select fewer rows than it really will.
-      if (reason && mayLoseRows(statement, codeOf(statement))) isUncertain = true;
-    }
-    return isUncertain ? { reason: reason!, code: skipped.join(';') } : undefined;
-  }
-
-  /** Runs a statement without endangering the transaction, and returns its error. */
-  async #attempt(statement: string): Promise<DatabaseError | undefined> {
-    const reply = await this.session.send({ text: `SAVEPOINT s; ${statement}\n; RELEASE s` });
-    if ('value' in reply) return undefined;
-    await this.session.rows('ROLLBACK TO s; RELEASE s');
-    return reply.error as DatabaseError;
   }
 
   async #keep(tables: Table[], test: (rows: number, table: Table) => boolean): Promise<Table[]> {

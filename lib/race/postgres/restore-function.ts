@@ -5,8 +5,12 @@
 export const MAY_REPLACE = `(SELECT pg_has_role(relowner, 'USAGE') FROM pg_class WHERE oid = conrelid)
   AND (confrelid = 0 OR has_table_privilege(confrelid, 'REFERENCES'))`;
 
-/** Foreign keys would prevent TRUNCATE, and the copied rows may violate them or a check. */
-const DROP_CONSTRAINTS = `
+/** A foreign key from another table prevents TRUNCATE. A copy of release 1.0.0 empties its tables itself. */
+const PREVENTS_TRUNCATE = `confrelid IN (TABLE family)
+  AND conrelid <> ALL (CASE emptied WHEN '{}' THEN tables ELSE emptied END)`;
+
+/** Returns the code that drops those foreign keys and checks of the tables which meet a condition. */
+const dropConstraints = (condition: string): string => `
   FOR item IN
     WITH RECURSIVE family (oid) AS
       (SELECT unnest(tables) UNION SELECT inhparent FROM family JOIN pg_inherits ON inhrelid = oid)
@@ -14,7 +18,7 @@ const DROP_CONSTRAINTS = `
       obj_description(oid, 'pg_constraint') AS comment
     FROM pg_constraint WHERE (conrelid IN (TABLE family) OR confrelid IN (TABLE family))
       AND (contype IN ('f', 'c') OR contype = 'n' AND NOT convalidated) AND coninhcount = 0 AND conparentid = 0
-      AND ${MAY_REPLACE} ORDER BY oid
+      AND ${condition} AND ${MAY_REPLACE} ORDER BY oid
   LOOP
     EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', item.owner, item.name);
     dropped := dropped || jsonb_build_array(item);
@@ -61,14 +65,22 @@ const EMPTY_TABLES = `
   END LOOP;
   IF must_truncate THEN EXECUTE 'TRUNCATE ' || array_to_string(targets, ', '); END IF`;
 
-/** If the copied rows violate a unique index, it is newer than they are, and it can't be NOT VALID. */
+/**
+ * Constraints are only dropped if the rows violate one, because that takes many locks. A unique index
+ * that they violate is newer than they are, and it can't be made NOT VALID.
+ */
 const INSERT_ROWS = `
   LOOP
     BEGIN
       EXECUTE saved.restore;
       EXIT;
-    EXCEPTION WHEN unique_violation OR exclusion_violation THEN
+    EXCEPTION WHEN foreign_key_violation OR check_violation OR not_null_violation OR raise_exception OR data_exception THEN
+      IF has_dropped_all THEN RAISE; END IF;
+      has_dropped_all := true;
+      ${dropConstraints('true')};
+    WHEN unique_violation OR exclusion_violation THEN
       GET STACKED DIAGNOSTICS index_schema = SCHEMA_NAME, index_name = CONSTRAINT_NAME;
+      ${dropConstraints('true')};
       violated := format('%I.%I', index_schema, index_name);
       violated := coalesce(pg_partition_root(violated), violated);
       SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS off,
@@ -105,7 +117,7 @@ export function createRestoreFunction(schema: string): string {
     SET extra_float_digits = 3 SET DateStyle = ISO SET IntervalStyle = postgres AS $function$
     DECLARE
       saved record; item record; tables oid[]; emptied oid[];
-      dropped jsonb := '[]'; addition text; switches text := '';
+      dropped jsonb := '[]'; has_dropped_all boolean := false; addition text; switches text := '';
       targets text[]; has_rows boolean; must_truncate boolean := false;
       index_schema text; index_name text; violated regclass;
     BEGIN
@@ -114,7 +126,7 @@ export function createRestoreFunction(schema: string): string {
       tables := saved.tables::regclass[];
       emptied := saved.emptied::regclass[];
       SET CONSTRAINTS ALL IMMEDIATE;
-      ${[DROP_CONSTRAINTS, SWITCH_OFF, EMPTY_TABLES, INSERT_ROWS, ADD_CONSTRAINTS].join(';')};
+      ${[dropConstraints(PREVENTS_TRUNCATE), SWITCH_OFF, EMPTY_TABLES, INSERT_ROWS, ADD_CONSTRAINTS].join(';')};
       EXECUTE switches;
     END $function$`;
 }

@@ -11,6 +11,7 @@ import { Contents } from './contents';
 import { type Protection, protectData } from './copies';
 import { CopyStore } from './copy-store';
 import type { Effects } from './effects';
+import { hideCopies, withUnqualifiedLists } from './hidden-copies';
 import { PostgresInspector } from './inspector';
 import { Monitor } from './monitor';
 import { loadParser } from './parser';
@@ -67,6 +68,7 @@ export class PostgresServer {
   #contents!: Contents;
   #checker!: QueryChecker;
   #protection?: Protection;
+  #hiding: ReturnType<typeof hideCopies>;
   #settings: Record<string, string> = {};
   readonly #sessions: Session[] = [];
   readonly #spare: Session[] = [];
@@ -82,7 +84,6 @@ export class PostgresServer {
   #timestamps: { name: string }[] = [];
   #clockMs = START_MS;
   #hasClock = false;
-  #hidesCopies = false;
   #hasBeenReset = false;
   #isClosed = false;
 
@@ -114,10 +115,8 @@ export class PostgresServer {
         !this.options.allowRealTime && (await describeRealClock(storedCode, this.#observer));
       if (problem) throw new RaceError(problem);
       const store = await CopyStore.open(this.#admin);
-      const listsViews = ({ text }: Script): boolean =>
-        storedCode.reachedFrom(analyse(text).effects).events.has('use pg_matviews');
-      this.#hidesCopies = this.#scripts().some(listsViews);
-      if (this.#hidesCopies) await this.#admin.rows(sql.HIDE_COPIES);
+      this.#hiding = hideCopies(this.#scripts(), storedCode);
+      if (this.#hiding) await this.#admin.rows(this.#hiding.hide);
       if (this.options.disposable) return;
       const rehearsal = new Rehearsal(this.#scripts(), storedCode, this.#observer);
       this.#protection = await protectData(rehearsal, store);
@@ -153,7 +152,7 @@ export class PostgresServer {
     await Promise.allSettled(others.map((session) => session.end()));
     await this.#protection?.afterReset().catch(() => {}); // The first reset may have failed halfway.
     if (this.#hasBeenReset) await this.#protection?.afterLastRun().catch(() => {});
-    if (this.#hidesCopies) await this.#admin.rows(sql.UNHIDE_COPIES).catch(() => {});
+    if (this.#hiding) await this.#admin.rows(this.#hiding.undo).catch(() => {});
     if (this.#hasClock) await this.#admin.rows(sql.DROP_CLOCK).catch(() => {});
     await this.#admin?.discard().catch(() => {}); // frees the database for the next search at once
     await this.#admin?.end();
@@ -253,7 +252,9 @@ export class PostgresServer {
   #scripts(): Script[] {
     const reset = { name: 'The reset', text: this.resetSql };
     const { schema } = this.options;
-    return schema && !this.#hasBeenReset ? [{ name: 'The schema', text: schema }, reset] : [reset];
+    const scripts =
+      schema && !this.#hasBeenReset ? [{ name: 'The schema', text: schema }, reset] : [reset];
+    return scripts.map(({ name, text }) => ({ name, text: withUnqualifiedLists(text) }));
   }
 
   /** The scripts may have created more than their rehearsal did, for example with dynamic SQL. */

@@ -101,12 +101,6 @@ export function createClock(hasUuidv7: boolean): string {
   ].join(';');
 }
 
-/** Stands before the real pg_matviews in the search path, so that a loop over it leaves the copies alone. */
-export const HIDE_COPIES = `CREATE OR REPLACE VIEW ${SCHEMA}.pg_matviews AS
-  SELECT * FROM pg_catalog.pg_matviews WHERE schemaname !~ '^${COPIES}';
-  GRANT SELECT ON ${SCHEMA}.pg_matviews TO PUBLIC`;
-export const UNHIDE_COPIES = `DROP VIEW IF EXISTS ${SCHEMA}.pg_matviews`;
-
 /** There is no CASCADE, so if a column's default uses the clock, this fails and drops nothing. */
 export const DROP_CLOCK = [
   ...[...CLOCK_FUNCTIONS, ...UUID_FUNCTIONS].map(

@@ -78,6 +78,14 @@ const LOOPS = [
   forEachTable("format('DROP MATERIALIZED VIEW %I.%I', schemaname, matviewname)", 'pg_matviews'),
   forEachTable(
     "format('REFRESH MATERIALIZED VIEW %I.%I', schemaname, matviewname)",
+    "(SELECT relnamespace::regnamespace::text, relname FROM pg_class WHERE relkind = 'm') AS t (schemaname, matviewname)",
+  ),
+  forEachTable(
+    "format('DELETE FROM %s', relid::regclass)",
+    "(SELECT * FROM pg_stat_user_tables WHERE relname <> 'report') AS t",
+  ),
+  forEachTable(
+    "format('DROP MATERIALIZED VIEW %I.%I', schemaname, matviewname)",
     'pg_catalog.pg_matviews',
   ),
 ];
@@ -97,7 +105,7 @@ function createScripts(pick: Pick, insert: Insert, mayLoop: boolean) {
   const reset = block(damage);
   return pick([
     { reset },
-    { reset },
+    { reset: block(`ROLLBACK; ${damage}`) },
     { reset: block(`COMMIT; ${damage}`) },
     { reset, schema: `CREATE INDEX CONCURRENTLY ON audit (n)` },
     {
@@ -166,7 +174,7 @@ for (const seed of SEEDS) {
     const changed = Object.keys(original).filter(
       (table) => !isEqual(oldVersions[table], newVersions[table]),
     );
-    const announcement = printed.find((text) => text.includes('has copied'));
+    const announcement = printed.find((text) => text.includes('.restore('));
     const lostRows = damaged.reduce((sum, table) => sum + lostRowsOf(table), 0);
     assert.ok(
       announcement || lostRows <= 100,
@@ -195,7 +203,7 @@ for (const seed of SEEDS) {
     }
     assert.deepEqual(await readDefinitions(db), definitions);
     seen.restores += 1;
-    if (announcement.includes('will keep only the tables')) seen.narrowed += 1;
+    if (announcement.includes('had copied beforehand')) seen.narrowed += 1;
     if (warnings.some((text) => text.includes('NOT VALID'))) seen.notValid += 1;
   });
 }

@@ -60,6 +60,7 @@ for (const [reset, schema] of [
   ["BEGIN; DELETE FROM owner; SELECT setval('owner_id_seq', 1), setval('log_id_seq', 1); COMMIT"],
   ['UPDATE owner SET n = 0'],
   [block("COMMIT; EXECUTE 'DELETE FROM owner'")],
+  [block('ROLLBACK; DELETE FROM owner')],
   ['SELECT 1', `DROP SCHEMA public CASCADE; CREATE SCHEMA public; ${TABLES}`],
   ['SELECT 1', 'ALTER TABLE owner DROP day, DROP span, ADD day date, ADD span interval'],
 ]) {
@@ -127,17 +128,23 @@ test('the limit only refuses damage to a table without any copy, and then nothin
   const { db, printed } = await create(t, 101, wideTable('wide', 110));
   const state = await stateOf(db);
   const refusal = /first copy public\.wide.* limit of 100 MB.*disposable: true/;
-  await db.query("CREATE PROCEDURE wipe() LANGUAGE plpgsql AS 'BEGIN COMMIT; TRUNCATE wide; END'");
+  await db.query(`CREATE TABLE parent (id int PRIMARY KEY); ALTER TABLE wide ADD id int REFERENCES parent;
+    CREATE PROCEDURE wipe() LANGUAGE plpgsql AS 'BEGIN COMMIT; TRUNCATE parent CASCADE; END'`);
   for (const reset of [
     "TRUNCATE wide; SELECT setval('owner_id_seq', 1)",
-    `${block('COMMIT')}; DELETE FROM wide`,
+    block('ROLLBACK; DELETE FROM wide'),
+    "TRUNCATE wide; INSERT INTO wide SELECT '' FROM generate_series(1, 150)",
     'CALL wipe()',
   ]) {
     await assert.rejects(search(db, reset), refusal, reset);
   }
-  await assert.rejects(search(db, block(`COMMIT; ${EMPTY_ALL}`)), /limit of 100 MB/);
+  await assert.rejects(search(db, block(`ROLLBACK; ${EMPTY_ALL}`)), /limit of 100 MB/);
   assert.deepEqual([await stateOf(db), await ownSchemas(db), printed], [state, [], []]);
   assert.deepEqual(await db.query('SELECT count(*)::int FROM wide'), [{ count: 220 }]);
+  assert.equal(
+    (await db.query("SELECT FROM pg_proc WHERE proname = 'wipe' AND prosrc ~ 'COMMIT'")).length,
+    1,
+  );
 });
 
 test('a full store warns about tables that have a copy, and still copies those that have none', async (t) => {
@@ -175,23 +182,68 @@ test('a DELETE that depends on such a statement is protected', async (t) => {
   assert.equal((await db.query('TABLE log')).length, 200);
 });
 
-test('a table that was removed from a copy is copied when another reset destroys it', async (t) => {
+test("a reset that can't be rehearsed gets a copy whenever it changes another table", async (t) => {
   const { db, printed } = await create(t, 101, 'INSERT INTO log SELECT generate_series(1, 200)');
-  for (let i = 0; i < 2; i += 1) await search(db, block('COMMIT; UPDATE owner SET n = 0'));
+  const resetWith = async (body: string) => {
+    await db.query(
+      `CREATE OR REPLACE PROCEDURE wipe() LANGUAGE plpgsql AS 'BEGIN ROLLBACK; ${body}; END'`,
+    );
+    await search(db, 'CALL wipe()');
+  };
+  await resetWith('DELETE FROM log WHERE false');
+  assert.deepEqual([await ownSchemas(db), printed], [[], []]);
+  for (let i = 0; i < 3; i += 1) await resetWith('UPDATE owner SET n = random()');
   assert.equal(printed.length, 1);
-  await search(db, 'DELETE FROM log');
+  await resetWith('DELETE FROM log');
+  assert.match(printed[1], /has changed public\.log, which race had copied.*restore\(2\)/s);
   await restore(db, printed[1]);
   assert.equal((await db.query('TABLE log')).length, 200);
+});
+
+test('copying works while somebody lists the copies, and after a dump without data', async (t) => {
+  const { db, printed, tester } = await create(t, 1, 'GRANT ALL ON log TO tester');
+  const copyAndRestore = async (role: { url: string }, rows: number) => {
+    await db.query(`TRUNCATE log; INSERT INTO log SELECT generate_series(1, ${rows})`);
+    await search(role, 'DELETE FROM log');
+    await restore(role, printed.at(-1)!);
+    assert.equal((await db.query('TABLE log')).length, rows);
+  };
+  await copyAndRestore(db, 101);
+  const reader = await db.connect();
+  t.after(() => reader.close());
+  await reader.query('BEGIN; SELECT id, made, tables FROM lease_lab_race_copies.copies');
+  await copyAndRestore(db, 102);
+  await reader.query('ROLLBACK');
+  for (const view of ['copies', 'leftovers', 'rows_0']) {
+    await db.query(`REFRESH MATERIALIZED VIEW lease_lab_race_copies.${view} WITH NO DATA`);
+  }
+  await copyAndRestore(db, 103);
+  // A concurrent refresh needs a temporary table.
+  await db.query(`REVOKE TEMP ON DATABASE ${new URL(db.url).pathname.slice(1)} FROM PUBLIC`);
+  await copyAndRestore(tester, 104);
+});
+
+test("restoring doesn't replace a constraint that isn't in its way", async (t) => {
+  const { db, printed } = await create(
+    t,
+    101,
+    'CREATE TABLE note AS SELECT id FROM owner; ALTER TABLE note ADD FOREIGN KEY (id) REFERENCES owner, ADD CHECK (id > 0)',
+  );
+  const constraints = () => db.query('SELECT oid FROM pg_constraint ORDER BY oid');
+  const original = await constraints();
+  await search(db, 'DELETE FROM note');
+  await restore(db, printed[0]);
+  assert.deepEqual(await constraints(), original);
 });
 
 test('a reset that drops every schema or function runs, with a warning instead of a copy', async (t) => {
   const dropSchemas = `FOR t IN SELECT nspname FROM pg_namespace WHERE nspname ~ 'public|copies'
     LOOP EXECUTE format('DROP SCHEMA %I CASCADE', t); END LOOP`;
-  for (const body of [dropSchemas, `COMMIT; ${dropSchemas}`]) {
+  for (const body of [dropSchemas, `ROLLBACK; ${dropSchemas}`]) {
     const { db, printed } = await create(t, 101);
     await search(db, block(body));
     assert.match(printed.at(-1)!, /can't fully protect public\.owner.*every schema/);
-    assert.equal(printed.length, body.startsWith('COMMIT') ? 2 : 1);
+    assert.equal(printed.length, 1);
   }
   const { db, printed } = await create(t, 101);
   await search(db, EMPTY);
@@ -324,7 +376,8 @@ test("a table that another session has locked doesn't matter, and dblink isn't r
   const { db, printed } = await create(
     t,
     101,
-    'CREATE FUNCTION dblink_exec(text) RETURNS text RETURN $1; CREATE TABLE busy AS SELECT 1',
+    `CREATE FUNCTION dblink_exec(text) RETURNS void LANGUAGE plpgsql AS 'BEGIN EXECUTE $1; END';
+    CREATE TABLE busy AS SELECT 1`,
   );
   const other = await db.connect();
   t.after(() => other.close());
@@ -334,6 +387,6 @@ test("a table that another session has locked doesn't matter, and dblink isn't r
   await search(db, 'UPDATE owner SET n = 0 WHERE id = 1', {}, { atEnd: { isUnchanged } });
   assert.deepEqual(printed, []);
   await other.query('ROLLBACK');
-  await search(db, "SELECT dblink_exec('TRUNCATE owner')");
-  assert.match(printed[0], /isn't possible to predict.*dblink.*has copied public\.owner/);
+  await search(db, "SELECT dblink_exec('TRUNCATE owner CASCADE')");
+  assert.match(printed[0], /has changed public\.owner and .*, which race had copied beforehand/);
 });
