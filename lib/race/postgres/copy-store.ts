@@ -12,6 +12,9 @@ const CATALOGUE =
   'id int, made timestamptz, bytes bigint, digest text, restore text, tables text[], emptied text[]';
 const LEFTOVERS = 'name text, digest text';
 
+/** A materialized view can't be written to, so it is refreshed from the query in this setting. */
+const SOURCE = `${COPIES}.source`;
+
 /** Small copies share a view, because one transaction can only drop a few thousand views. */
 const BYTES_PER_VIEW = 2 ** 20;
 
@@ -60,7 +63,7 @@ export class CopyStore {
 
   /** Creates the schema, or whatever a script has dropped from it. */
   async create(): Promise<void> {
-    const views = `${this.#edit('copies', CATALOGUE)}; ${this.#edit('leftovers', LEFTOVERS, `TRUNCATE ${this.#staged}`)}`;
+    const views = `${this.#fill('copies', CATALOGUE)}; ${this.#fill('leftovers', LEFTOVERS)}`;
     await this.session.rows(
       `CREATE SCHEMA IF NOT EXISTS ${this.schema}; ${this.#createFunctions()}; ${views}`,
     );
@@ -80,27 +83,18 @@ export class CopyStore {
 
   /** @param rows a query that returns each row's table and cells */
   async add(entry: Entry, view: string, rows: string): Promise<void> {
-    const insertRows = `DELETE FROM ${this.#staged} WHERE copy = ${entry.id};
-      INSERT INTO ${this.#staged} SELECT ${entry.id}, * FROM (${rows}) AS rows`;
-    const insertEntry = `INSERT INTO ${this.#staged} (id, made, bytes, digest, restore, tables, emptied)
-      VALUES (${entry.id}, pg_catalog.now(), ${valuesOf(entry)})`;
-    await this.session.rows(
-      `${this.#edit(view, ROWS, insertRows)}; ${this.#edit('copies', CATALOGUE, insertEntry)}`,
-    );
+    const withRows = `${this.#read(view, ROWS)} WHERE copy <> ${entry.id}
+      UNION ALL SELECT ${entry.id}, * FROM (${rows}) AS rows`;
+    await this.session.rows(`${this.#fill(view, ROWS, withRows)}; ${this.#putEntry(entry)}`);
   }
 
   /** Reduces a new copy to the tables of this entry. If there are none, it leaves no trace of the copy. */
   async narrow(entry: Entry, view: string): Promise<void> {
-    const isEmpty = entry.tables.length === 0;
-    if (isEmpty && this.isNew)
-      return void (await this.session.rows(`DROP SCHEMA ${this.schema} CASCADE`));
-    const deleteRows = `DELETE FROM ${this.#staged} WHERE copy = ${entry.id} AND name <> ALL (${arrayOf(entry.tables)})`;
-    const change = isEmpty
-      ? `DELETE FROM ${this.#staged}`
-      : `UPDATE ${this.#staged} SET (bytes, digest, restore, tables, emptied) = (${valuesOf(entry)})`;
-    const updateEntry = `${change} WHERE id = ${entry.id}`;
+    const kept = `${this.#read(view, ROWS)} WHERE copy <> ${entry.id} OR name = ANY (${arrayOf(entry.tables)})`;
     await this.session.rows(
-      `${this.#edit(view, ROWS, deleteRows)}; ${this.#edit('copies', CATALOGUE, updateEntry)}`,
+      this.isNew && entry.tables.length === 0
+        ? `DROP SCHEMA ${this.schema} CASCADE`
+        : `${this.#fill(view, ROWS, kept)}; ${this.#putEntry(entry)}`,
     );
   }
 
@@ -113,35 +107,48 @@ export class CopyStore {
   /** Records these digests, in place of earlier ones with the same names. */
   async writeLeftovers(digests: Map<string, string>): Promise<void> {
     const [names, values] = [arrayOf([...digests.keys()]), arrayOf([...digests.values()])];
-    const replace = `DELETE FROM ${this.#staged} WHERE name = ANY (${names});
-      INSERT INTO ${this.#staged} SELECT * FROM unnest(${names}, ${values})`;
-    await this.session.rows(this.#edit('leftovers', LEFTOVERS, replace));
+    const replaced = `${this.#read('leftovers', LEFTOVERS)} WHERE name <> ALL (${names})
+      UNION ALL SELECT * FROM unnest(${names}, ${values})`;
+    await this.session.rows(this.#fill('leftovers', LEFTOVERS, replaced));
   }
 
-  get #staged(): string {
-    return `${this.schema}.staged`;
+  #putEntry({ id, bytes, digest, restore, tables, emptied }: Entry): string {
+    const entries = `${this.#read('copies', CATALOGUE)} WHERE id <> ${id} UNION ALL
+      SELECT ${id}, pg_catalog.now(), ${bytes}, ${quoteLiteral(digest)}, ${quoteLiteral(restore)},
+        ${arrayOf(tables)}, ${arrayOf(emptied)} WHERE ${tables.length > 0}`;
+    return this.#fill('copies', CATALOGUE, entries);
   }
 
-  /** A materialized view can't be written to, so a statement changes a table from which it is refilled. */
-  #edit(view: string, columns: string, statement = ''): string {
+  #read(view: string, columns: string): string {
+    return `SELECT ${columns.split(', ').map((column) => column.split(' ')[0])} FROM ${this.schema}.${view}`;
+  }
+
+  /** Returns SQL that creates a view if necessary, and replaces its rows with those of a query. */
+  #fill(view: string, columns: string, query?: string): string {
     const name = `${this.schema}.${view}`;
+    const noRows = `SELECT * FROM json_to_recordset('[]') AS (${columns})`;
+    const use = (source: string): string => `SET LOCAL ${SOURCE} = ${quoteLiteral(source)}`;
     // Somebody who has listed the copies may still be in that transaction, which blocks a plain refresh.
+    // However, a concurrent refresh needs the right to create and drop a temporary table.
     const refresh =
       view === 'copies'
-        ? `DO $$ BEGIN CREATE UNIQUE INDEX IF NOT EXISTS copies_id ON ${name} (id);
-            REFRESH MATERIALIZED VIEW CONCURRENTLY ${name};
-          EXCEPTION WHEN insufficient_privilege THEN REFRESH MATERIALIZED VIEW ${name}; END $$`
+        ? `DO $$ BEGIN REFRESH MATERIALIZED VIEW CONCURRENTLY ${name};
+            EXCEPTION WHEN OTHERS THEN REFRESH MATERIALIZED VIEW ${name}; END $$`
         : `REFRESH MATERIALIZED VIEW ${name}`;
-    return `CREATE UNLOGGED TABLE ${this.#staged} (${columns});
-      CREATE MATERIALIZED VIEW IF NOT EXISTS ${name} AS
-        SELECT * FROM ${this.schema}.contents('${view}') AS (${columns});
-      INSERT INTO ${this.#staged} TABLE ${name}; ${statement}; ${refresh}; DROP TABLE ${this.#staged}`;
+    return `${use(noRows)}; CREATE MATERIALIZED VIEW IF NOT EXISTS ${name} AS SELECT * FROM
+        ROWS FROM (${this.schema}.contents(${quoteLiteral(this.#read(view, columns))}) AS (${columns})) WITH ORDINALITY;
+      CREATE UNIQUE INDEX IF NOT EXISTS ${view}_key ON ${name} (ordinality);
+      ${use(query ?? noRows)}; ${refresh}`;
   }
 
-  /** Outside `#edit`, a view reads itself, so that it keeps its rows if somebody else refreshes it. */
+  /**
+   * Outside `#fill`, a view reads itself, so that it keeps its rows if somebody else refreshes it. A
+   * refresh runs as the view's owner, so only a member of that role may choose the query.
+   */
   #createFunctions(): string {
-    return `CREATE OR REPLACE FUNCTION ${this.schema}.contents(text) RETURNS SETOF record LANGUAGE plpgsql AS $$ BEGIN
-      RETURN QUERY EXECUTE format('TABLE %s', coalesce(to_regclass('${this.#staged}'), to_regclass('${this.schema}.' || $1)));
+    return `CREATE OR REPLACE FUNCTION ${this.schema}.contents(text) RETURNS SETOF record LANGUAGE plpgsql
+      SET search_path FROM CURRENT AS $$ BEGIN RETURN QUERY EXECUTE coalesce(
+        CASE WHEN pg_has_role(session_user, current_user, 'MEMBER') THEN nullif(current_setting('${SOURCE}', true), '') END, $1);
       END $$; ${createRestoreFunction(this.schema)}`;
   }
 
@@ -150,9 +157,8 @@ export class CopyStore {
     const { schema } = this;
     const convert = (name: string, columns: string, more = ''): string =>
       `ALTER TABLE ${schema}.${name} RENAME TO old;
-      ${this.#edit(name, columns, `INSERT INTO ${this.#staged} SELECT * ${more} FROM ${schema}.old`)};
-      DROP TABLE ${schema}.old`;
-    const tables = `, ARRAY(SELECT DISTINCT name FROM ${schema}.rows WHERE copy = id), '{}'`;
+      ${this.#fill(name, columns, `SELECT * ${more} FROM ${schema}.old`)}; DROP TABLE ${schema}.old`;
+    const tables = `, ARRAY(SELECT DISTINCT name FROM ${schema}.rows WHERE copy = id), '{}'::text[]`;
     return [
       'SET LOCAL synchronous_commit = on',
       this.#createFunctions(),
@@ -161,10 +167,6 @@ export class CopyStore {
       convert('leftovers', LEFTOVERS),
     ].join(';');
   }
-}
-
-function valuesOf({ bytes, digest, restore, tables, emptied }: Entry): string {
-  return `${bytes}, ${quoteLiteral(digest)}, ${quoteLiteral(restore)}, ${arrayOf(tables)}, ${arrayOf(emptied)}`;
 }
 
 function arrayOf(texts: string[]): string {

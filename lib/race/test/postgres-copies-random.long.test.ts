@@ -60,7 +60,8 @@ function createSchema(pick: Pick) {
   const insert = (table: string, rows: number) => `INSERT INTO ${table} (parent, n)
     SELECT ${parents.get(table) ? `(SELECT max(id) FROM ${parents.get(table)})` : 'NULL'}, n % 7 FROM generate_series(1, ${rows}) AS n`;
   const sql = [
-    `CREATE TYPE mood AS ENUM ('good'); CREATE TABLE audit (n int); CREATE MATERIALIZED VIEW report AS SELECT 1;
+    `CREATE TYPE mood AS ENUM ('good'); CREATE TABLE audit (n int); CREATE MATERIALIZED VIEW report AS SELECT 1 AS n;
+    CREATE UNIQUE INDEX ON report (n);
     CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit VALUES (1); RETURN NULL; END'`,
     ...statements.flat(),
     ...TABLES.map((table) => insert(table, pick([0, 5, 150, 150, 250]))),
@@ -77,7 +78,7 @@ const LOOPS = [
   forEachTable("format('REFRESH MATERIALIZED VIEW %I', matviewname)", 'pg_matviews'),
   forEachTable("format('DROP MATERIALIZED VIEW %I.%I', schemaname, matviewname)", 'pg_matviews'),
   forEachTable(
-    "format('REFRESH MATERIALIZED VIEW %I.%I', schemaname, matviewname)",
+    "format('REFRESH MATERIALIZED VIEW CONCURRENTLY %I.%I', schemaname, matviewname)",
     "(SELECT relnamespace::regnamespace::text, relname FROM pg_class WHERE relkind = 'm') AS t (schemaname, matviewname)",
   ),
   forEachTable(

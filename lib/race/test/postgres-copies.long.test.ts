@@ -200,7 +200,7 @@ test("a reset that can't be rehearsed gets a copy whenever it changes another ta
   assert.equal((await db.query('TABLE log')).length, 200);
 });
 
-test('copying works while somebody lists the copies, and after a dump without data', async (t) => {
+test('copying works during a listing, after a dump without data, and where tables cannot be dropped', async (t) => {
   const { db, printed, tester } = await create(t, 1, 'GRANT ALL ON log TO tester');
   const copyAndRestore = async (role: { url: string }, rows: number) => {
     await db.query(`TRUNCATE log; INSERT INTO log SELECT generate_series(1, ${rows})`);
@@ -218,9 +218,25 @@ test('copying works while somebody lists the copies, and after a dump without da
     await db.query(`REFRESH MATERIALIZED VIEW lease_lab_race_copies.${view} WITH NO DATA`);
   }
   await copyAndRestore(db, 103);
+  await db.query(`CREATE FUNCTION forbid() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''No.''; END';
+    CREATE EVENT TRIGGER forbid ON ddl_command_start WHEN TAG IN ('DROP TABLE') EXECUTE FUNCTION forbid()`);
+  await copyAndRestore(db, 105);
   // A concurrent refresh needs a temporary table.
   await db.query(`REVOKE TEMP ON DATABASE ${new URL(db.url).pathname.slice(1)} FROM PUBLIC`);
   await copyAndRestore(tester, 104);
+});
+
+test("a copy can use a policy's function that depends on the search path", async (t) => {
+  const { db, printed, tester } = await create(
+    t,
+    101,
+    `INSERT INTO log SELECT generate_series(1, 101); GRANT ALL ON log, owner TO tester;
+    CREATE FUNCTION has_owner() RETURNS boolean LANGUAGE plpgsql AS 'BEGIN RETURN EXISTS (TABLE owner); END';
+    ALTER TABLE log ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON log USING (has_owner())`,
+  );
+  await search(tester, 'DELETE FROM log');
+  await restore(db, printed[0]);
+  assert.equal((await db.query('TABLE log')).length, 101);
 });
 
 test("restoring doesn't replace a constraint that isn't in its way", async (t) => {
