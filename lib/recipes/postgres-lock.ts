@@ -21,7 +21,7 @@
 //     lease.throwIfExpired();
 //     console.log(`Send the token ${lease.token} with every request.`);
 //   });
-//   await pools.end(); // Do this at shutdown, once every call has ended.
+//   await pools.end(); // Do this at shutdown, once all calls finish.
 //
 // Limits:
 //
@@ -78,8 +78,8 @@ export function createLockPools(
   const waiters = createPool(config);
   // Holders keep their connections, because the server may later be full.
   const holders = createPool({ ...config, idleTimeoutMillis: 0 });
-  // After a failure, we test all idle connections at once, because each silent
-  // one would delay a renewal by 5 s. The long timeout spares the slow ones.
+  // After a failure, we test idle connections in parallel, because each dead
+  // one delays a renewal by 5 s. The long timeout keeps slow connections open.
   const probe = { text: 'SELECT 1', query_timeout: 20_000 };
   holders.on('release', (error) => {
     let count = error ? holders.idleCount : 0;

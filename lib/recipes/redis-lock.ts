@@ -57,8 +57,8 @@ export function createLockClient(url: string): Redis {
     commandTimeout: 5000, // A request fails if its reply takes longer.
     socketTimeout: 4000, // A connection that has gone silent is replaced.
     retryStrategy(attempt) {
-      // After ten attempts, every unanswered request has timed out. If ioredis
-      // still resent an acquire, it could take a lock that nobody releases.
+      // After ten attempts, every unanswered request has timed out. Resending
+      // an acquire request then could take a lock that nobody releases.
       redis.options.autoResendUnfulfilledCommands = attempt <= 10;
       return 500; // The default delay can grow to several seconds.
     },
@@ -90,7 +90,7 @@ const RELEASE = `-- release
 
 export function redisLock(redis: Redis, name: string): LockService {
   const [key, counter] = [`lock:${name}`, `token:${name}`];
-  // These owners may hold the lock, because Redis may have seen their request.
+  // Any of these owners might hold the lock, if Redis received its request.
   const owners = new Set<string>();
   return {
     async acquire(owner, ttlMs) {
@@ -105,7 +105,7 @@ export function redisLock(redis: Redis, name: string): LockService {
       const send = () => redis.eval(RELEASE, 1, key, owner);
       const mayHold = owners.delete(owner);
       return send().catch(() => {
-        // A long outage discards queued requests, so we also release after it.
+        // ioredis drops its queue in a long outage, so we retry on reconnect.
         if (mayHold && redis.status !== 'ready') {
           redis.once('ready', () => send().catch(() => {}));
         }

@@ -11,8 +11,8 @@ const MAX_NAMES = 10;
 const MANY_ROWS = `This search may delete or overwrite more than ${FEW_ROWS} rows`;
 const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
 const HAS_POLICY =
-  'the copy omits rows that row-level security hides. Restoring just reinserts the missing rows, ' +
-  'so a table without a key gets both the old and the new version of an updated row';
+  'the copy omits rows that row-level security hides. Restoring only adds copied rows that the table ' +
+  'lacks, so without a key, an updated row appears in both versions';
 
 export const DROPS_COPIES =
   'the reset drops the objects in every schema, so there is nowhere to keep a copy';
@@ -26,7 +26,7 @@ export function announce({ obstacle }: Loss, sources: Source[], restore: string)
   console.error(
     `${news}. To restore these tables to their ` +
       `state before this search, discarding later changes, run this${role}:\n  ${restore}\nYou can't restore ` +
-      `it after the tables' columns have changed. If you restore several copies, start with the newest. ${IF_DISPOSABLE}`,
+      `the copy if the tables' columns change. If you restore several copies, start with the newest. ${IF_DISPOSABLE}`,
   );
   const partial = sources.filter(({ hasPolicy }) => hasPolicy);
   if (partial.length > 0) warnOfNoCopy(partial, HAS_POLICY);
@@ -59,7 +59,7 @@ export function warnOfWideCopy(id: number, reason: string): void {
 /** Returns the error for a search that would damage tables of which there is no copy at all. */
 export function refusal(loss: Loss, tables: Named[]): RaceError {
   return new RaceError(
-    `${causeOf(loss)}. race would first copy ${namesOf(tables)}, but that copy would exceed the limit of ` +
+    `${causeOf(loss)}. race must first copy ${namesOf(tables)}, but that copy would exceed the limit of ` +
       `${MAX_MEGABYTES} MB, so race has stopped without changing anything. ${IF_DISPOSABLE} Otherwise, use another database.`,
   );
 }

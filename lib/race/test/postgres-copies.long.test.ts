@@ -379,7 +379,7 @@ test('hidden rows get a warning, and restoring neither deletes nor repeats rows'
   assert.match(printed[1], /run this as a superuser/);
   assert.match(
     printed[2],
-    /can't fully protect public\.log: .*row-level security hides.*an updated row\./,
+    /can't fully protect public\.log: .*row-level security hides.*in both versions\./,
   );
   for (let i = 0; i < 2; i += 1) {
     await restore(db, printed[1]);
