@@ -31,8 +31,7 @@ const SERIES_COLOURS = [INK, '#b0589f', '#8c7a1e', '#9c6b5a'];
 
 /**
  * The two packages take most of a second to load, so they are imported only for the first chart.
- */
-/**
+ *
  * We use Vega 5, because it is the version that JupyterLab draws (with its own copy), and Vega 6 can't be
  * loaded with `require`. Two advisories, CVE-2025-59840 (GHSA-7f2v-3qq3-vvjf) and CVE-2025-66648
  * (GHSA-m9rg-mr6g-75gm), are fully fixed only in Vega 6. Both let an untrusted specification run

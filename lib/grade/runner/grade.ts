@@ -1,6 +1,8 @@
 // The grader has three parts. find/ searches folders and zips for notebooks, and decides whose they
 // are. run/ judges each notebook in a supervised process. export/ turns the results into reports,
 // gradebooks and Gradescope's file.
+// Each notebook gets a new process and type checker, so that one student's code can't accidentally
+// affect another's grade.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { findWorkingCopy } from '../../root';

@@ -11,8 +11,8 @@ const MAX_NAMES = 10;
 const MANY_ROWS = `This search may delete or overwrite more than ${FEW_ROWS} rows`;
 const IF_DISPOSABLE = 'If nobody needs these rows, pass { disposable: true } to onPostgres.';
 const HAS_POLICY =
-  'the copy omits rows that row-level security hides. Restoring only adds copied rows that the table ' +
-  'lacks, so without a key, an updated row appears in both versions';
+  'the copy omits rows that row-level security hides. Restoring only adds missing rows, so an ' +
+  'updated row keeps its new values or, if the table has no key, appears in both versions';
 
 export const DROPS_COPIES =
   'the reset drops the objects in every schema, so there is nowhere to keep a copy';
@@ -25,8 +25,8 @@ export function announce({ obstacle }: Loss, sources: Source[], restore: string)
     : `${MANY_ROWS}, so race has copied ${namesOf(sources)}`;
   console.error(
     `${news}. To restore these tables to their ` +
-      `state before this search, discarding later changes, run this${role}:\n  ${restore}\nYou can't restore ` +
-      `the copy if the tables' columns change. If you restore several copies, start with the newest. ${IF_DISPOSABLE}`,
+      `state before this search, discarding later changes, run this${role}:\n  ${restore}\nRestoring may ` +
+      `fail if the tables' columns change. If you restore several copies, start with the newest. ${IF_DISPOSABLE}`,
   );
   const partial = sources.filter(({ hasPolicy }) => hasPolicy);
   if (partial.length > 0) warnOfNoCopy(partial, HAS_POLICY);
