@@ -44,6 +44,7 @@
 //   failover to an asynchronous replica, and after restoring a backup.
 // - If one process holds or waits for hundreds of locks at once, pass a higher
 //   `max` to createLockPools, or requests will time out and leases be lost.
+// - After connections have gone silent, pools.end() can take 20 s.
 // - Each name leaves a row. Never delete it, because it holds the counter.
 // - To stop the next grant until a transaction of yours has ended, begin that
 //   transaction with the following query, and give up if it fails or returns

@@ -1,5 +1,6 @@
 // Hides the copies from a reset that loops over a system view which lists materialized views. The
 // clock's schema comes before pg_catalog in the search path, so a view there replaces the real one.
+import { applyEdits } from './parser';
 import type { Script } from './preflight';
 import { COPIES, SCHEMA } from './sql';
 import { analyse } from './statements';
@@ -8,9 +9,22 @@ import type { StoredCode } from './stored-code';
 const LISTS = ['pg_matviews', 'pg_stat_user_tables', 'pg_statio_user_tables', 'pg_stat_all_tables'];
 const QUALIFIED = new RegExp(`\\bpg_catalog\\.(?=(${LISTS.join('|')})\\b)`, 'gi');
 
-/** Returns a script in which those system views are found through the search path. */
+/**
+ * Returns a script whose statements find those system views through the search path. Statements that
+ * only mention one, in a value or in the definition of a view, stay as they are.
+ */
 export function withUnqualifiedLists(script: string): string {
-  return script.replace(QUALIFIED, '');
+  if (script.search(QUALIFIED) < 0) return script;
+  const edits = analyse(script)
+    .statements.filter(({ text }) =>
+      LISTS.some((list) => analyse(text).effects.events.has(`use ${list}`)),
+    )
+    .map(({ text, start }) => ({
+      start,
+      end: start + Buffer.byteLength(text),
+      text: text.replace(QUALIFIED, ''),
+    }));
+  return applyEdits(script, edits);
 }
 
 /** Returns the SQL that replaces the system views which the scripts use, and the SQL that undoes it. */

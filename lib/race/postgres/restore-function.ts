@@ -14,13 +14,13 @@ const dropConstraints = (condition: string): string => `
   FOR item IN
     WITH RECURSIVE family (oid) AS
       (SELECT unnest(tables) UNION SELECT inhparent FROM family JOIN pg_inherits ON inhrelid = oid)
-    SELECT conrelid::regclass::text AS owner, conname AS name, pg_get_constraintdef(oid) AS definition,
+    SELECT conrelid::regclass::text AS table_name, conname AS name, pg_get_constraintdef(oid) AS definition,
       obj_description(oid, 'pg_constraint') AS comment
     FROM pg_constraint WHERE (conrelid IN (TABLE family) OR confrelid IN (TABLE family))
       AND (contype IN ('f', 'c') OR contype = 'n' AND NOT convalidated) AND coninhcount = 0 AND conparentid = 0
       AND ${condition} AND ${MAY_REPLACE} ORDER BY oid
   LOOP
-    EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', item.owner, item.name);
+    EXECUTE format('ALTER TABLE %s DROP CONSTRAINT %I', item.table_name, item.name);
     dropped := dropped || jsonb_build_array(item);
   END LOOP`;
 
@@ -93,17 +93,17 @@ const INSERT_ROWS = `
   END LOOP`;
 
 const ADD_CONSTRAINTS = `
-  FOR item IN SELECT * FROM jsonb_to_recordset(dropped) AS (owner text, name text, definition text, comment text) LOOP
-    addition := format('ALTER TABLE %s ADD CONSTRAINT %I %s', item.owner, item.name, item.definition);
+  FOR item IN SELECT * FROM jsonb_to_recordset(dropped) AS (table_name text, name text, definition text, comment text) LOOP
+    addition := format('ALTER TABLE %s ADD CONSTRAINT %I %s', item.table_name, item.name, item.definition);
     BEGIN
       BEGIN
         EXECUTE addition;
       EXCEPTION WHEN integrity_constraint_violation OR data_exception OR raise_exception THEN
         EXECUTE addition || ' NOT VALID';
         RAISE WARNING 'The constraint % is now NOT VALID, because rows of % violate it. Fix the rows, and then run: %;',
-          item.name, item.owner, format('ALTER TABLE %s VALIDATE CONSTRAINT %I', item.owner, item.name);
+          item.name, item.table_name, format('ALTER TABLE %s VALIDATE CONSTRAINT %I', item.table_name, item.name);
       END;
-      EXECUTE format('COMMENT ON CONSTRAINT %I ON %s IS %L', item.name, item.owner, item.comment);
+      EXECUTE format('COMMENT ON CONSTRAINT %I ON %s IS %L', item.name, item.table_name, item.comment);
     -- The unique index that a foreign key needs may be gone. Before version 18, a partitioned table refuses NOT VALID.
     EXCEPTION WHEN invalid_foreign_key OR wrong_object_type THEN
       RAISE WARNING 'The foreign key % has been dropped (%). Fix the rows, and then run: %;',

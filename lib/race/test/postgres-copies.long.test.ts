@@ -239,6 +239,16 @@ test("a copy can use a policy's function that depends on the search path", async
   assert.equal((await db.query('TABLE log')).length, 101);
 });
 
+test("hiding the copies changes neither the scripts' data nor their views", async (t) => {
+  const { db } = await create(t, 1, 'CREATE TABLE note (text text)');
+  const reset = "INSERT INTO note VALUES ('pg_catalog.pg_matviews'); TABLE pg_catalog.pg_matviews";
+  await search(db, reset, { schema: 'CREATE VIEW report AS TABLE pg_catalog.pg_matviews' });
+  assert.deepEqual(await db.query('SELECT DISTINCT text FROM note'), [
+    { text: 'pg_catalog.pg_matviews' },
+  ]);
+  assert.deepEqual(await ownSchemas(db), [], "The view doesn't depend on race's schema.");
+});
+
 test("restoring doesn't replace a constraint that isn't in its way", async (t) => {
   const { db, printed } = await create(
     t,
