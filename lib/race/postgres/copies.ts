@@ -6,7 +6,7 @@ import type { Copy, CopyStore, Entry } from './copy-store';
 import { BRIEFLY } from './dry-run';
 import { bytesOf, EXACT_TEXT, fit, hasCopy, type Measured, measure, rowsOf } from './measure';
 import type { Loss, Rehearsal } from './rehearsal';
-import { findSources, restoreOf, type Source } from './restore';
+import { findSources, restoreOf, rewindOf, type Source } from './restore';
 import { readSequences, type Sequence } from './sequences';
 import type { Session } from './session';
 
@@ -170,6 +170,7 @@ export class Protection {
       bytes: bytesOf(tables),
       digest: digestOf(tables),
       restore: restoreOf(tables, this.sequences, rows),
+      rewind: rewindOf(tables, this.sequences),
       tables: tables.map(({ name }) => name),
       emptied: tables.filter(({ hasPolicy }) => !hasPolicy).map(({ name }) => name),
     };

@@ -9,7 +9,7 @@ import { COPIES } from './sql';
 const ROWS = 'copy int, name text, cells text[]';
 /** Restoring empties the tables in `emptied`, and then runs `restore`, which refills all of `tables`. */
 const CATALOGUE =
-  'id int, made timestamptz, bytes bigint, digest text, restore text, tables text[], emptied text[]';
+  'id int, made timestamptz, bytes bigint, digest text, restore text, tables text[], emptied text[], rewind text';
 const LEFTOVERS = 'name text, digest text';
 
 /** A materialized view can't be written to, so it is refreshed from the query in this setting. */
@@ -39,6 +39,8 @@ export interface Copy {
 export interface Entry extends Copy {
   restore: string;
   emptied: string[];
+  /** This SQL sets the tables' sequences back. */
+  rewind: string;
 }
 
 /** The schema that holds one role's copies. The caller puts each change into a transaction. */
@@ -112,10 +114,10 @@ export class CopyStore {
     await this.session.rows(this.#fill('leftovers', LEFTOVERS, replaced));
   }
 
-  #putEntry({ id, bytes, digest, restore, tables, emptied }: Entry): string {
+  #putEntry({ id, bytes, digest, restore, tables, emptied, rewind }: Entry): string {
     const entries = `${this.#read('copies', CATALOGUE)} WHERE id <> ${id} UNION ALL
       SELECT ${id}, pg_catalog.now(), ${bytes}, ${quoteLiteral(digest)}, ${quoteLiteral(restore)},
-        ${arrayOf(tables)}, ${arrayOf(emptied)} WHERE ${tables.length > 0}`;
+        ${arrayOf(tables)}, ${arrayOf(emptied)}, ${quoteLiteral(rewind)} WHERE ${tables.length > 0}`;
     return this.#fill('copies', CATALOGUE, entries);
   }
 
@@ -158,7 +160,7 @@ export class CopyStore {
     const convert = (name: string, columns: string, more = ''): string =>
       `ALTER TABLE ${schema}.${name} RENAME TO old;
       ${this.#fill(name, columns, `SELECT * ${more} FROM ${schema}.old`)}; DROP TABLE ${schema}.old`;
-    const tables = `, ARRAY(SELECT DISTINCT name FROM ${schema}.rows WHERE copy = id), '{}'::text[]`;
+    const tables = `, ARRAY(SELECT DISTINCT name FROM ${schema}.rows WHERE copy = id), '{}'::text[], ''::text`;
     return [
       'SET LOCAL synchronous_commit = on',
       this.#createFunctions(),

@@ -99,6 +99,7 @@ const ADD_CONSTRAINTS = `
       BEGIN
         EXECUTE addition;
       EXCEPTION WHEN integrity_constraint_violation OR data_exception OR raise_exception THEN
+        may_have_orphans := true;
         EXECUTE addition || ' NOT VALID';
         RAISE WARNING 'The constraint % is now NOT VALID, because rows of % violate it. Fix the rows, and then run: %;',
           item.name, item.table_name, format('ALTER TABLE %s VALIDATE CONSTRAINT %I', item.table_name, item.name);
@@ -106,6 +107,7 @@ const ADD_CONSTRAINTS = `
       EXECUTE format('COMMENT ON CONSTRAINT %I ON %s IS %L', item.name, item.table_name, item.comment);
     -- The unique index that a foreign key needs may be gone. Before version 18, a partitioned table refuses NOT VALID.
     EXCEPTION WHEN invalid_foreign_key OR wrong_object_type THEN
+      may_have_orphans := true;
       RAISE WARNING 'The foreign key % has been dropped (%). Fix the rows, and then run: %;',
         item.name, SQLERRM, addition;
     END;
@@ -119,7 +121,7 @@ export function createRestoreFunction(schema: string): string {
       saved record; item record; tables oid[]; emptied oid[];
       dropped jsonb := '[]'; has_dropped_all boolean := false; addition text; switches text := '';
       targets text[]; has_rows boolean; must_truncate boolean := false;
-      index_schema text; index_name text; violated regclass;
+      index_schema text; index_name text; violated regclass; may_have_orphans boolean := false;
     BEGIN
       SELECT * INTO saved FROM ${schema}.copies WHERE id = $1;
       IF NOT FOUND THEN RAISE 'There is no copy %.', $1; END IF;
@@ -128,5 +130,7 @@ export function createRestoreFunction(schema: string): string {
       SET CONSTRAINTS ALL IMMEDIATE;
       ${[dropConstraints(PREVENTS_TRUNCATE), SWITCH_OFF, EMPTY_TABLES, INSERT_ROWS, ADD_CONSTRAINTS].join(';')};
       EXECUTE switches;
+      -- If an id were issued again, the new row would adopt the rows that still refer to that id.
+      IF NOT may_have_orphans THEN EXECUTE saved.rewind; END IF;
     END $function$`;
 }

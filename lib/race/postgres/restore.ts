@@ -47,7 +47,7 @@ export async function findSources(loss: Loss, session: Session): Promise<Source[
 }
 
 /**
- * Returns the SQL that inserts the rows of a copy and restores the sequences.
+ * Returns the SQL that inserts the rows of a copy and advances the sequences that have gone back.
  *
  * @param rows a query's FROM and WHERE clauses, which select the rows of this copy
  */
@@ -55,15 +55,20 @@ export function restoreOf(sources: Source[], sequences: Sequence[], rows: string
   const inserts = sources
     .filter(({ columns }) => columns.length > 0)
     .map((source, index) => `t${index} AS (${insertOf(source, rows)})`);
+  return [
+    // One statement inserts all the rows, so that the order of the foreign keys doesn't matter.
+    inserts.length > 0 ? `WITH ${inserts.join(',\n')} SELECT` : '',
+    ...sequences.map(advance),
+  ].join(';\n');
+}
+
+/** Returns the SQL that sets back the sequences which only the completely copied tables use. */
+export function rewindOf(sources: Source[], sequences: Sequence[]): string {
   const isCovered = ({ users }: Sequence): boolean =>
     users
       .split(',')
       .every((user) => sources.some(({ oid, hasPolicy }) => oid === user && !hasPolicy));
-  return [
-    // One statement inserts all the rows, so that the order of the foreign keys doesn't matter.
-    inserts.length > 0 ? `WITH ${inserts.join(',\n')} SELECT` : '',
-    ...sequences.map((sequence) => (isCovered(sequence) ? setBack : advance)(sequence)),
-  ].join(';\n');
+  return sequences.filter(isCovered).map(setBack).join(';\n');
 }
 
 /** A table with hidden rows isn't emptied first, so it only gets the copied rows that it lacks. */

@@ -249,6 +249,14 @@ test("hiding the copies changes neither the scripts' data nor their views", asyn
   assert.deepEqual(await ownSchemas(db), [], "The view doesn't depend on race's schema.");
 });
 
+test("restoring doesn't reissue an id to which a row still refers", async (t) => {
+  const { db, printed } = await create(t, 101);
+  await search(db, 'UPDATE owner SET n = 0');
+  await db.query('INSERT INTO owner DEFAULT VALUES; INSERT INTO account (owner) VALUES (102)');
+  await restore(db, printed[0]);
+  assert.deepEqual(await db.query('INSERT INTO owner DEFAULT VALUES RETURNING id'), [{ id: 103 }]);
+});
+
 test("restoring doesn't replace a constraint that isn't in its way", async (t) => {
   const { db, printed } = await create(
     t,
