@@ -14,6 +14,7 @@ export const RELEASES = {
   '0.3.0': '3557612',
   '0.3.0, revised': 'f881d29',
   '1.0.0': 'e05b832',
+  '1.1.0': '7bb4daa',
 };
 
 const COMMITS = Object.values(RELEASES);
