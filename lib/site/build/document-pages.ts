@@ -12,6 +12,7 @@ import releasedDocuments from './released-documents.json';
 /** The released path of each file that has moved since it got a page. */
 const RELEASED_PATHS: Record<string, string | undefined> = {
   'lib/explore/field.unit.test.ts': 'lib/sim/field.unit.test.ts',
+  'lib/test/imports.unit.test.ts': 'lib/course/test/imports.unit.test.ts',
   'lib/test/released-library.long.test.ts': 'lib/test/released.test.ts',
 };
 

@@ -7,7 +7,7 @@ import { after, before, describe, test } from 'node:test';
 import type { Browser } from 'playwright-core';
 import { launchBrowser, needsBrowser } from '../../../test/needs';
 import { winPuzzleIn } from '../../../site/test/puzzles';
-import { JupyterLabPage } from '../../test/jupyterlab-page';
+import { JupyterLabPage } from '../../jupyterlab/test/jupyterlab-page';
 import { scores } from '../../test/terminal';
 import { Hub, obstacleToHub, type Student } from './hub';
 

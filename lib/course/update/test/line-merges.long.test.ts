@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { EXERCISES } from '../../grade/runner/cells';
-import { LIBRARY_ROOT } from '../../root';
-import { lineMergeWarnings } from '../update/line-merges.mjs';
+import { EXERCISES } from '../../../grade/runner/cells';
+import { LIBRARY_ROOT } from '../../../root';
+import { lineMergeWarnings } from '../line-merges.mjs';
 import { NBGITPULLER } from './nbgitpuller';
-import { Directory, notebookOf, textOf } from './scratch';
+import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
 const EXERCISE = EXERCISES[0].file;

@@ -1,11 +1,11 @@
 // What becomes of a whole file in an update. merge.unit.test.ts covers the cells of a notebook.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { File } from '../update/files.mjs';
-import { applyChanges, BACKUP, mergeFile } from '../update/merge-files.mjs';
-import { checksumOf, fileOf, parseNotebookOrThrow, sourceOf } from '../update/notebook.mjs';
-import { withoutPossibleEdits } from '../update/original.mjs';
-import { Directory, notebookOf } from './scratch';
+import type { File } from '../files.mjs';
+import { applyChanges, BACKUP, mergeFile } from '../merge-files.mjs';
+import { checksumOf, fileOf, parseNotebookOrThrow, sourceOf } from '../notebook.mjs';
+import { withoutPossibleEdits } from '../original.mjs';
+import { Directory, notebookOf } from '../../test/scratch';
 
 const file = (text: string): File => ({ content: Buffer.from(text) });
 const saved = (sources: Record<string, string>): File => fileOf(notebookOf(sources));

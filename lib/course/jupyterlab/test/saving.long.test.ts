@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test, type TestContext } from 'node:test';
 import type { Route } from 'playwright-core';
-import { needsBrowser } from '../../test/needs';
+import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
-import { Directory, notebookOf, textOf } from './scratch';
+import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 declare const window: any; // in the page
 

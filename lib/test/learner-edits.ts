@@ -1,8 +1,8 @@
 // Edits the course in the current directory as a learner might, so that CI can check that `npm test`
 // still passes. It goes further than a learner would, so that any test which reads a saved notebook fails.
 import assert from 'node:assert/strict';
-import { NOTEBOOKS } from '../../test/shipped';
-import { Directory, notebookOf, textOf } from './scratch';
+import { NOTEBOOKS } from './shipped';
+import { Directory, notebookOf, textOf } from '../course/test/scratch';
 
 const LESSON = 'notebooks/09-redis-locks.ipynb';
 

@@ -3,8 +3,13 @@ import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { formatOf, type Notebook, parseNotebook, sourceOf } from '../../grade/runner/read-notebook';
-import { notebookOf, textOf } from './scratch';
+import {
+  formatOf,
+  type Notebook,
+  parseNotebook,
+  sourceOf,
+} from '../../../grade/runner/read-notebook';
+import { notebookOf, textOf } from '../../test/scratch';
 
 const load = createRequire(resolve('lib/course/update/main.mjs'));
 const { mergeNotebook } = load('./merge-notebook.mjs');

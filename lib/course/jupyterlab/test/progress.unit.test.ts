@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { questions } from '../../grade/questions';
-import { manifest } from '../../manifest';
-import { needsShipped, shipped } from '../../test/shipped';
+import { questions } from '../../../grade/questions';
+import { manifest } from '../../../manifest';
+import { needsShipped, shipped } from '../../../test/shipped';
 import {
   answerOf,
   checksIn,
@@ -10,7 +10,7 @@ import {
   describeProgress,
   progressOf,
   titleOf,
-} from '../jupyterlab/lease-lab/progress.mjs';
+} from '../lease-lab/progress.mjs';
 
 const CHECK = "await check('1.5', mine)";
 const RIGHT = "const mine = 'AB';";

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { Directory, notebookOf, textOf } from './scratch';
+import { Directory, notebookOf, textOf } from './test/scratch';
 
 const [LESSON, EXERCISE, SOLUTION] = [
   'notebooks/01-a.ipynb',

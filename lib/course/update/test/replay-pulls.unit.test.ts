@@ -1,9 +1,9 @@
 // The rules for redoing a merge, on results that are written out here. line-merges.long.test.ts uses git.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fileOf, sourceOf } from '../update/notebook.mjs';
-import { replayPulls } from '../update/replay-pulls.mjs';
-import { notebookOf } from './scratch';
+import { fileOf, sourceOf } from '../notebook.mjs';
+import { replayPulls } from '../replay-pulls.mjs';
+import { notebookOf } from '../../test/scratch';
 
 type Sources = [id: string, source: string][];
 

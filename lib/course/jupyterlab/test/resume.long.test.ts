@@ -1,11 +1,11 @@
 // Takes the course over several starts of a real JupyterLab. The tests build on each other.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { manifest } from '../../manifest';
-import { needsBrowser } from '../../test/needs';
+import { manifest } from '../../../manifest';
+import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
 import type { JupyterLabPage } from './jupyterlab-page';
-import { Directory, notebookOf, textOf } from './scratch';
+import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 declare const window: any; // in the page
 

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import { manifest } from '../../manifest';
-import { needsAll, needsBrowser, needsOfNotebook } from '../../test/needs';
+import { manifest } from '../../../manifest';
+import { needsAll, needsBrowser, needsOfNotebook } from '../../../test/needs';
 import type { JupyterLab } from './jupyterlab';
-import { needsShipped } from '../../test/shipped';
+import { needsShipped } from '../../../test/shipped';
 
 /** Adds a test that opens the lesson with this number, runs it and saves it. */
 export function testLesson(lab: JupyterLab, number: string, theme: string): void {

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { needsHistory } from '../../test/release';
-import { Directory } from './scratch';
-import { scores, start, withJupyterLab } from './terminal';
+import { needsHistory } from '../../../test/release';
+import { Directory } from '../../test/scratch';
+import { scores, start, withJupyterLab } from '../../test/terminal';
 
 const EXERCISE = 'exercises/1-what-the-storage-refused.ipynb';
 const LESSON = 'notebooks/02-a-lease.ipynb';

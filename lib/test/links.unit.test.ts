@@ -5,8 +5,8 @@ import { describe, test } from 'node:test';
 import GithubSlugger, { slug } from 'github-slugger';
 import partition from 'lodash/partition';
 import { marked, type Token } from 'marked';
-import { manifest } from '../../manifest';
-import { needsShipped, NOTEBOOKS, shipped, SHIPPED_IDS } from '../../test/shipped';
+import { manifest } from '../manifest';
+import { needsShipped, NOTEBOOKS, shipped, SHIPPED_IDS } from './shipped';
 
 const CONTENTS = 'notebooks/README.md';
 const SUMMARY = 'notebooks/99-summary.ipynb';

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { parseNotebook } from '../../grade/runner/read-notebook';
-import { manifest } from '../../manifest';
+import { parseNotebook } from '../../../grade/runner/read-notebook';
+import { manifest } from '../../../manifest';
 import { NBGITPULLER } from './nbgitpuller';
-import { Directory } from './scratch';
-import { scores, withJupyterLab } from './terminal';
-import { needsHistory, RELEASES } from '../../test/release';
+import { Directory } from '../../test/scratch';
+import { scores, withJupyterLab } from '../../test/terminal';
+import { needsHistory, RELEASES } from '../../../test/release';
 
 const exercises = manifest.filter(({ kind }) => kind === 'exercise');
 const UPDATE = 'node lib/course/update/main.mjs';

@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { parse } from 'acorn';
 import { uniqBy, without } from 'lodash';
-import { Directory, notebookOf, textOf } from './scratch';
+import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 const script = (name: string) =>
   ['.', 'commands', 'setup']

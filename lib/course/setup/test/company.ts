@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { createServer as createHttpServer, type Server } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import { type AddressInfo, connect } from 'node:net';
-import type { Directory } from './scratch';
+import type { Directory } from '../../test/scratch';
 
 /** It contains characters that have to be encoded in a URL. */
 export const PASSWORD = 's3cret/@';

@@ -3,8 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { manifest } from '../../manifest';
-import { needsBrowser } from '../../test/needs';
+import { manifest } from '../../../manifest';
+import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
 import { picturesIn, read, testLesson } from './jupyterlab-lesson';
 

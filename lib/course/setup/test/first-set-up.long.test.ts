@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { symlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { Directory } from './scratch';
+import { Directory } from '../../test/scratch';
 
 const SET_UP = [resolve('lib/course/run.mjs'), '--no-python', 'true'];
 

@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Browser } from 'playwright-core';
-import { freePort } from '../../real/servers/server';
-import { launchBrowser } from '../../test/needs';
+import { freePort } from '../../../real/servers/server';
+import { launchBrowser } from '../../../test/needs';
 import { JupyterLabPage } from './jupyterlab-page';
-import { copyShippedCourse } from './scratch';
-import { untilListening } from './terminal';
-import { writeShipped } from '../../test/shipped';
+import { copyShippedCourse } from '../../test/scratch';
+import { untilListening } from '../../test/terminal';
+import { writeShipped } from '../../../test/shipped';
 
 /** JupyterLab as `npm start` opens it, in a browser, on a copy of the course as it was shipped. */
 export class JupyterLab extends JupyterLabPage {

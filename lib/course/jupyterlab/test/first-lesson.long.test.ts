@@ -1,6 +1,6 @@
 // CI also runs this file on the newest Node and Python, so it is separate from the other lessons' tests.
 import { after, before } from 'node:test';
-import { needsBrowser } from '../../test/needs';
+import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
 import { testLesson } from './jupyterlab-lesson';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { parseNotebook } from '../../grade/runner/read-notebook';
-import { Directory, notebookOf, textOf } from './scratch';
+import { parseNotebook } from '../../../grade/runner/read-notebook';
+import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
 const UP_TO_DATE = /^The course is up to date\.\n.*\n$/;

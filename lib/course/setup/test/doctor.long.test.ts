@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
-import { Directory } from './scratch';
+import { Directory } from '../../test/scratch';
 
 function doctorWith(variables: Record<string, string>) {
   const course = new Directory('.');

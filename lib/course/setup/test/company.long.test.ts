@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import { after, before, beforeEach, describe, test, type TestContext } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { type Company, LOGIN, PASSWORD, startCompany } from './company';
-import { Directory } from './scratch';
+import { Directory } from '../../test/scratch';
 
 const WHEEL = '/simple/tiny/tiny-1+test-py3-none-any.whl';
 const CONDA_PACKAGE = '/conda-forge/noarch/tiny-1-0.tar.bz2';
@@ -27,7 +27,7 @@ const cleanUps: (() => void)[] = [];
 let company: Company;
 
 before(async () => {
-  registry.run(resolve('.venv/bin/python'), resolve('lib/course/test/tiny-packages.py'));
+  registry.run(resolve('.venv/bin/python'), resolve('lib/course/setup/test/tiny-packages.py'));
   const hosts = [PYPI, CONDA_FORGE];
   company = await startCompany({ after: (cleanUp) => cleanUps.push(cleanUp) }, registry, hosts);
 });

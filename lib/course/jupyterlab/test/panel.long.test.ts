@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { type AxeResults, source as axe } from 'axe-core';
-import { manifest } from '../../manifest';
-import { needsBrowser } from '../../test/needs';
-import { needsHistory } from '../../test/release';
+import { manifest } from '../../../manifest';
+import { needsBrowser } from '../../../test/needs';
+import { needsHistory } from '../../../test/release';
 import { JupyterLab } from './jupyterlab';
 import type { JupyterLabPage } from './jupyterlab-page';
-import { Directory, textOf } from './scratch';
+import { Directory, textOf } from '../../test/scratch';
 
 declare const window: any; // in the page
 

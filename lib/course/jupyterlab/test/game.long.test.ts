@@ -1,9 +1,9 @@
 // Plays the game in the JupyterLab that `npm start` opens.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { listLevels } from '../../site/build/levels';
-import { winPuzzleIn } from '../../site/test/puzzles';
-import { needsBrowser } from '../../test/needs';
+import { listLevels } from '../../../site/build/levels';
+import { winPuzzleIn } from '../../../site/test/puzzles';
+import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
 
 describe('the game in JupyterLab', needsBrowser, () => {
