@@ -1,4 +1,5 @@
 // Describes what a cell defines and what it refers to, including types, without running it.
+import memoize from 'lodash/memoize';
 import { type Node, parseSync, type Program, type StaticImport, Visitor } from 'oxc-parser';
 import { compileCell } from './compile';
 import { boundNames, declaredNames, wordsOf } from './names';
@@ -25,8 +26,11 @@ export interface CellFacts {
   isDeferred: boolean;
 }
 
-/** Returns the facts about a cell. If it is half-typed, only the names that it defines are guessed. */
-export function factsOf(source: string): CellFacts {
+/**
+ * Returns the facts about a cell. If it is half-typed, only the names that it defines are guessed.
+ * Most cells are unchanged between two requests, so each text is parsed only once.
+ */
+export const factsOf: (source: string) => CellFacts = memoize((source: string) => {
   try {
     return factsOfValidCell(source);
   } catch {
@@ -35,7 +39,7 @@ export function factsOf(source: string): CellFacts {
     });
     return { definitions, uses: [], imports: '', isDeferred: true };
   }
-}
+});
 
 function factsOfValidCell(source: string): CellFacts {
   const compiled = compileCell(source);

@@ -83,12 +83,52 @@ describe('small notebooks', () => {
     assert.deepEqual(await run('f2', { f1: 'const f = 1;', f2: 'f' }), [RAN_ONE, '1']);
   });
 
-  test('a cell that the learner has run is not repeated after an edit or a failure', async () => {
+  test('a cell that the learner has run is repeated after an edit', async () => {
     await run('g1', { g1: 'const g = 1;' });
     await run('g2', { g2: 'interface G { x: Missing }' });
-    const notebook = { g1: 'const g = 2;', g2: 'interface G {}', g3: 'g', g4: 'let h: G;' };
-    assert.match((await run('g3', notebook))[0], /^The cell that defines g has been edited/);
-    assert.match((await run('g4', notebook))[0], /Cannot find name 'G'[^]*Run All Above/);
+    const notebook = { g1: 'const g = await 2;', g2: 'interface G {}', g3: 'g', g4: 'let h: G;' };
+    assert.deepEqual(await run('g3', notebook), [RAN_ONE, '2']);
+    assert.deepEqual(await run('g4', notebook), [RAN_ONE]);
+  });
+
+  test("the notice names what the learner's skipped cells may change", async () => {
+    const notebook = { k1: 'const k = [1];', '3f2a9c1e': 'k.push(2)', k2: 'k' };
+    const skipped =
+      'The kernel skipped 1 cell above that you added or edited, and that may change `k`. If you need that change, run it yourself.';
+    assert.deepEqual(await run('k2', notebook), [`${RAN_ONE}\n${skipped}`, '[ 1 ]']);
+    assert.deepEqual(await run('k2', notebook), [skipped, '[ 1 ]']);
+    await run('3f2a9c1e', notebook);
+    assert.deepEqual(await run('k2', notebook), ['[ 1, 2 ]']);
+  });
+
+  test("a scratch cell's broken or deleted import doesn't block a cell", async () => {
+    const notebook = { l1: "import { EOL } from 'node:os';", abcdef01: '', l2: 'EOL.length' };
+    for (const scratch of ["import { EOL, typo } from 'node:os';", notebook.l1]) {
+      await run('abcdef01', { ...notebook, abcdef01: scratch });
+      assert.equal((await run('l2', { ...notebook, abcdef01: scratch })).at(-1), '1');
+      assert.equal((await run('l2', notebook)).at(-1), '1');
+    }
+  });
+
+  for (const [name, start, stop] of [
+    ['program', "require('node:child_process').spawn('cat')", 'kill'],
+    ['socket', "require('node:net').createServer().listen(0, '127.0.0.1')", 'close'],
+  ]) {
+    test(`a cell that left a ${name} running is not repeated`, async () => {
+      const event = name === 'program' ? 'spawn' : 'listening';
+      const source = `const ${name} = ${start}; await new Promise((go) => ${name}.on('${event}', go));`;
+      await run(name, { [name]: source });
+      const [error] = await run('user', { [name]: `${source} // edited`, user: name });
+      assert.match(error, new RegExp(`^The cell that defines ${name} has been edited`));
+      await run('user', { [name]: source, user: `${name}.${stop}()` });
+    });
+  }
+
+  test('a cell whose program has ended is repeated', async () => {
+    const source = `const m: number = await new Promise((end) =>
+      require('node:child_process').spawn('true').on('exit', end));`;
+    await run('m1', { m1: source });
+    assert.deepEqual(await run('m2', { m1: `${source} // edited`, m2: 'm' }), [RAN_ONE, '0']);
   });
 
   test('Stop ends the earlier cells, and the cell itself does not run', async () => {
@@ -146,6 +186,22 @@ describe("the course's notebooks", () => {
     assert.match(textOf(verdict), /^○ Not attempted/);
     assert.deepEqual(verdict.metadata, {});
   });
+
+  const { file: rollout } = manifest.find(({ number }) => number === '15')!;
+  test(
+    'a query still works after the cell that starts its server has run again',
+    needsAll(needsShipped([rollout]), needsOfNotebook(rollout)),
+    async (t) => {
+      const kernel = await startKernel({ folder: dirname(rollout) });
+      t.after(kernel.close);
+      const cells = codeCellsOf(rollout);
+      const notebook = Object.fromEntries(cells.map(({ id, source }) => [id, source.join('')]));
+      const [server, night, query] = cells;
+      for (const { id } of [night, server]) await kernel.runInNotebook(id, notebook);
+      const outputs = await kernel.runInNotebook(query.id, notebook);
+      assert.deepEqual(outputs.map(textOf), [RAN_ONE, ...query.outputs.map(textOf)]);
+    },
+  );
 
   // The last cells of these lessons need a chain of definitions, a Redis server and a database.
   for (const number of ['06', '09', '15']) {

@@ -1,34 +1,63 @@
 // Runs the earlier cells that a cell needs, and tells the learner about it.
 import type { ProgressLine } from './display';
 import { type CellError, STOPPED } from './errors';
-import type { Prerequisite } from './prerequisites';
+
+/** What has to happen before a cell runs. */
+export interface Plan {
+  /** The code to run first, in the notebook's order. */
+  prerequisites: Prerequisite[];
+  /** The learner's cells that don't run although they may change a needed value. A cell may be listed repeatedly. */
+  skipped: { cellId: string; mayChange: string }[];
+}
+
+export interface Prerequisite {
+  cellId: string;
+  source: string;
+  /** The source has only the cell's imports, because nothing else in that cell is needed. */
+  isImportsOnly: boolean;
+  /** The distance from the cell that needs it, which is 1 for the code cell directly above. */
+  cellsAbove: number;
+  /** The first name that the cell declares, which helps the reader to find the cell. */
+  defines?: string;
+}
 
 /**
- * Runs prerequisites until one fails, and returns the error to show in that case.
+ * Runs a plan's prerequisites until one fails, and returns the error to show in that case.
  *
  * @param run runs one prerequisite without showing its outputs, and returns its error
- * @param line says what is running, and afterwards what has run
+ * @param line says what is running, and afterwards what has run and what was skipped
  */
 export async function runEarlierCells(
-  prerequisites: Prerequisite[],
+  { prerequisites, skipped }: Plan,
   run: (prerequisite: Prerequisite) => Promise<CellError | undefined>,
   line: ProgressLine,
 ): Promise<CellError | undefined> {
-  if (prerequisites.length === 0) return undefined;
   const count = prerequisites.filter(({ isImportsOnly }) => !isImportsOnly).length;
   const needed =
     count === 0
       ? 'the imports that this cell needs from earlier cells'
       : `${count} earlier ${count === 1 ? 'cell' : 'cells'} that this one needs`;
-  line.show(`The kernel is running ${needed}.`);
+  if (prerequisites.length > 0) line.show(`The kernel is running ${needed}.`);
   for (const prerequisite of prerequisites) {
     const error = await run(prerequisite);
     if (!error) continue;
     line.remove();
     return describeFailure(error, prerequisite);
   }
-  line.show(`The kernel first ran ${needed}.`);
+  const notice = [
+    ...(prerequisites.length > 0 ? [`The kernel first ran ${needed}.`] : []),
+    ...(skipped.length > 0 ? [describeSkipped(skipped)] : []),
+  ];
+  if (notice.length > 0) line.show(notice.join('\n'));
   return undefined;
+}
+
+function describeSkipped(skipped: Plan['skipped']): string {
+  const { size } = new Set(skipped.map(({ cellId }) => cellId));
+  const names = new Set(skipped.map(({ mayChange }) => `\`${mayChange}\``));
+  const values = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
+  const [cells, them] = size === 1 ? ['1 cell', 'it'] : [`${size} cells`, 'them'];
+  return `The kernel skipped ${cells} above that you added or edited, and that may change ${values}. If you need that change, run ${them} yourself.`;
 }
 
 /** The cell is identified without quoting it, because it may be a folded answer. */

@@ -2,6 +2,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { KernelMessage } from '@jupyterlab/services';
 import type { CompiledCell } from './compile';
 import { ProgressLine } from './display';
+import type { Prerequisite } from './earlier-cells';
 import {
   type CellError,
   describeDiagnostics,
@@ -24,8 +25,8 @@ import type {
 } from './messages';
 import type { DeclaredName } from './names';
 import type { Outline } from './outline';
-import type { KernelState, Prerequisite } from './prerequisites';
 import type { Sockets } from './sockets';
+import { KernelState } from './state';
 import { stopMainThread } from './stop';
 import { CellSyntaxError } from './syntax-error';
 import type { Types } from './types';
@@ -45,7 +46,9 @@ export class Executor {
   /** These modules are loaded while TypeScript's server starts. */
   readonly #compiler = Promise.all([import('./compile'), import('./outline')]);
   readonly #history = new History();
-  readonly #state: KernelState = { ran: new Set(), origins: new Map() };
+  readonly #state = new KernelState();
+  /** The code of the earlier cells that ran for the current request, by their ids. The reply lists them. */
+  #ranFirst: Record<string, string> = {};
   readonly #folder = process.cwd();
   /** The header of the current or most recent request, under whose cell all outputs appear. */
   #parent?: Header;
@@ -81,15 +84,19 @@ export class Executor {
     }
     const { silent, store_history = true, stop_on_error = true } = request.content;
     this.#isStopped = false;
+    this.#ranFirst = {};
     const { error } = silent
       ? await this.#runSilently(cell.source)
       : await this.#runAndPublish(cell, request.header, store_history);
+    // This field isn't part of Jupyter's protocol, so only the course's JupyterLab ever receives it.
+    const ranFirst = Object.keys(this.#ranFirst).length > 0 && { ranFirst: this.#ranFirst };
+    const reply = { execution_count: this.#count, ...ranFirst };
     if (error) {
       if (stop_on_error && !silent) this.#failure = { request, atMs: performance.now() };
-      return { status: 'error', execution_count: this.#count, ...error };
+      return { status: 'error', ...reply, ...error };
     }
     const user_expressions = await this.#evaluate(request.content.user_expressions ?? {});
-    return { status: 'ok', execution_count: this.#count, user_expressions, payload: [] };
+    return { status: 'ok', ...reply, user_expressions, payload: [] };
   }
 
   /** Stops the cell that is running, or whose types are being checked. */
@@ -151,9 +158,12 @@ export class Executor {
   async #run(cell: CellRequest, title: string, isHidden = false): Promise<Outcome> {
     const [{ compileCell }, { outlineOf, guessDeclaredNames }] = await this.#compiler;
     const { source, cellId } = cell;
+    const attempt = { cellId, source, notebook: cell.notebook?.code };
     const refuse = (outline: Outline, error: CellError): Outcome => {
       // A hidden cell that didn't start has had no effect, so it may be tried again after a fix.
-      if (!isHidden) this.#record(cell, outline);
+      if (isHidden) return { error };
+      this.#history.record(cell, outline);
+      this.#state.record(attempt, outline.declares, []);
       return { error };
     };
     let compiled: CompiledCell;
@@ -169,29 +179,24 @@ export class Executor {
         isSyntax ? describeSyntaxError(error, source) : describeError(error),
       );
     }
-    let obstacle = this.#findOutdated(cell, outline);
-    if (!obstacle && !isHidden && this.#followsSkippedCell(cell)) {
-      obstacle = (await this.#runEarlierCells(cell)) ?? this.#findOutdated(cell, outline);
-    }
+    let obstacle = isHidden ? undefined : await this.#runEarlierCells(cell);
+    obstacle ??= this.#findOutdated(cell, outline);
     obstacle ??= await this.#findTypeErrors(source, compiled.names);
     if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
     const code = this.#history.codeBehind(cell, outline);
     const run: RunCell = { type: 'run', title, compiled, code, isHidden };
-    const { shared, defined, ...outcome } = await this.#runInMainThread(run);
+    const { shared, defined, hasStartedServer, ...outcome } = await this.#runInMainThread(run);
     // A console has no cell to fix, so the names that its input didn't reach keep their values.
-    this.#record(cell, cellId ? outline : { ...outline, declares: defined }, defined);
+    this.#history.record(cell, cellId ? outline : { ...outline, declares: defined }, defined);
     // A cell that threw has declared only some of its names.
     const isDeclared = ({ name, kind }: DeclaredName) => kind === 'type' || shared.includes(name);
     const declared = compiled.names.filter(isDeclared);
-    for (const { name } of declared) this.#state.origins.set(name, { cellId, source });
+    const types = declared.filter(({ kind }) => kind === 'type').map(({ name }) => name);
+    const ending = { hasStartedServer, hasThrown: outcome.error !== undefined };
+    this.#state.record({ ...attempt, ...ending }, outline.declares, [...defined, ...types]);
     await this.types.keep(source, declared);
     return outcome;
-  }
-
-  #record(cell: CellRequest, outline: Outline, defined?: string[]): void {
-    this.#history.record(cell, outline, defined);
-    if (cell.cellId) this.#state.ran.add(cell.cellId);
   }
 
   #findOutdated(cell: CellRequest, outline: Outline): CellError | undefined {
@@ -200,31 +205,24 @@ export class Executor {
     return outdated && describeOutdated(outdated);
   }
 
-  /** Returns whether the client has sent the notebook, and a code cell above this one hasn't run. */
-  #followsSkippedCell({ cellId, notebook }: CellRequest): boolean {
-    if (!cellId || !notebook) return false;
-    for (const [id, source] of notebook.code) {
-      if (id === cellId) break;
-      if (source.trim() !== '' && !this.#state.ran.has(id)) return true;
-    }
-    return false;
-  }
-
   async #runEarlierCells(cell: CellRequest): Promise<CellError | undefined> {
-    // These modules are loaded here, because running a notebook from the top doesn't need them.
-    const [{ prerequisitesOf }, { runEarlierCells }] = await Promise.all([
+    if (!cell.cellId || !cell.notebook) return undefined;
+    // These modules are loaded here, because only the course's JupyterLab sends the notebook.
+    const [{ planFor }, { runEarlierCells }] = await Promise.all([
       import('./prerequisites'),
       import('./earlier-cells'),
     ]);
-    const code = new Map(cell.notebook!.code).set(cell.cellId!, cell.source);
+    const code = new Map(cell.notebook.code).set(cell.cellId, cell.source);
     const run = async ({ cellId, source, isImportsOnly }: Prerequisite) => {
       // Imports run without their cell's id, because the rest of that cell still hasn't run.
       const earlier = { ...cell, cellId: isImportsOnly ? undefined : cellId, source };
       // Stack traces find a cell's source map by its title, so every title has to be different.
-      return (await this.#run(earlier, `earlier cell ${++this.#hiddenCount}`, true)).error;
+      const { error } = await this.#run(earlier, `earlier cell ${++this.#hiddenCount}`, true);
+      if (!error && !isImportsOnly) this.#ranFirst[cellId] = source;
+      return error;
     };
     const line = new ProgressLine((output) => this.#publish(output));
-    return runEarlierCells(prerequisitesOf(cell.cellId!, code, this.#state), run, line);
+    return runEarlierCells(planFor(cell.cellId, code, this.#state), run, line);
   }
 
   /** A cell in an endless loop can't print a warning itself, so this thread shows one if a ping gets no reply. */
@@ -259,12 +257,12 @@ export class Executor {
 }
 
 function cellOf({ content, metadata, receivedAtMs }: Request<'execute_request'>): CellRequest {
-  const { cellId, deletedCells, codeOfCells } = metadata ?? {};
+  const { cellId, deletedCells, codeOfCells, cellIds } = metadata ?? {};
   return {
     source: content.code,
     cellId: typeof cellId === 'string' ? cellId : undefined,
     deletedCells: Array.isArray(deletedCells) ? deletedCells : [],
-    notebook: cellsInRequest(codeOfCells),
+    notebook: cellsInRequest(codeOfCells, cellIds),
     receivedAtMs: Date.now() - (performance.now() - receivedAtMs),
   };
 }

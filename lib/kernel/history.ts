@@ -43,6 +43,8 @@ interface Run extends CellRequest, Outline {
 
 /** The longest time that a request is expected to take from the browser to the kernel. */
 const IN_FLIGHT_MS = 300;
+/** Matches an import with a relative path that doesn't lead into the course's library. */
+const OWN_FILE = /['"](?!\.\.\/lib\b)\./;
 
 /**
  * Remembers which cell defined each name. A value outlives the text that defined it, for example
@@ -90,11 +92,15 @@ export class History {
     return this.#latest.get(cellId)?.declares ?? [];
   }
 
-  /** Returns the trimmed source of a cell, and of the cells that defined the values which it reads. */
+  /**
+   * Returns the trimmed source of a cell, and of the cells that defined the values which it reads. An
+   * import counts as a definition only if it comes from one of the learner's own files.
+   */
   codeBehind({ source }: CellRequest, outline: Outline): string[] {
     const sources = [...this.#namesReadBy(outline)].flatMap((name) => {
       const origin = this.#origins.get(name);
-      return origin && !origin.imports.includes(name) ? origin.source : [];
+      if (!origin?.imports.includes(name)) return origin?.source ?? [];
+      return OWN_FILE.test(importOf(name, origin.source) ?? '') ? origin.source : [];
     });
     return [...new Set([source, ...sources].map((text) => text.trim()))];
   }
@@ -182,10 +188,15 @@ interface SavedCell {
   source: string | string[];
 }
 
-/** Reads the code that a client has sent with its request, which is newer than any earlier run. */
-export function cellsInRequest(codeOfCells: unknown): SavedCells | undefined {
+/**
+ * Reads the code that a client has sent with its request, which is newer than any earlier run.
+ *
+ * @param cellIds gives the cells' order, which an object loses if their ids are integers
+ */
+export function cellsInRequest(codeOfCells: unknown, cellIds: unknown): SavedCells | undefined {
   if (typeof codeOfCells !== 'object' || codeOfCells === null) return undefined;
-  const entries = Object.entries(codeOfCells).map(([id, code]) => [id, String(code)] as const);
+  const ids: string[] = Array.isArray(cellIds) ? cellIds : Object.keys(codeOfCells);
+  const entries = ids.map((id) => [id, String(Reflect.get(codeOfCells, id))] as const);
   return { savedAtMs: Infinity, code: new Map(entries) };
 }
 

@@ -13,6 +13,7 @@ import type { FromMain, Outcome, Output, RunCell, ToMain } from './messages';
 import { OutputLimit } from './output-limit';
 import { beginCell, isQuiet } from './quiet';
 import { Cells } from './run';
+import { hasStartedServer, watchForServers } from './servers';
 import { makeTimersStoppable, type TimerOwner } from './stop';
 
 // Jupyter starts this program as `node main.js CONNECTION_FILE`. The main thread only runs cells.
@@ -95,6 +96,7 @@ async function runCell({ title, compiled, code, isHidden }: RunCell): Promise<vo
   const current: RunningCell = { title, hasEnded: false, isStopped: false, intervals: [] };
   cell = current;
   beginCell(isHidden);
+  watchForServers();
   limit = new OutputLimit(publish);
   stopController = new AbortController();
   Reflect.set(globalThis, STOP_SIGNAL, stopController.signal);
@@ -130,7 +132,8 @@ function endCell(ended: RunningCell, outcome: Outcome): void {
   if (ended.hasEnded) return;
   for (const name of STREAMS) print(name, decoders[name].end());
   progress.remove();
-  post({ type: 'ended', ...outcome, shared: Object.keys(cells.names), defined: cells.defined });
+  const names = { shared: Object.keys(cells.names), defined: cells.defined };
+  post({ type: 'ended', ...outcome, ...names, hasStartedServer: hasStartedServer() });
   // This comes last, so that the report is repeated if this function is terminated halfway.
   ended.hasEnded = true;
 }

@@ -29,8 +29,8 @@ export type RequestType = keyof Exchanges;
 export interface Request<Type extends RequestType = RequestType> {
   header: Header & { msg_type: Type };
   content: Exchanges[Type][0]['content'];
-  /** JupyterLab sends the first two fields, and the course's extension adds the third. Other clients may omit them. */
-  metadata: { cellId?: unknown; deletedCells?: unknown; codeOfCells?: unknown } | null;
+  /** JupyterLab sends the first two fields, and the course's extension adds the rest. Other clients may omit them. */
+  metadata: Partial<Record<'cellId' | 'deletedCells' | 'codeOfCells' | 'cellIds', unknown>> | null;
   /** The value of `performance.now()` when the request arrived. */
   receivedAtMs: number;
 }
@@ -75,6 +75,7 @@ export interface CellEnded extends Outcome {
   shared: string[];
   /** The names to which this cell gave a value before it ended. */
   defined: string[];
+  hasStartedServer: boolean;
 }
 
 export interface Outcome {

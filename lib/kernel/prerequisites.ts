@@ -1,139 +1,99 @@
-// Decides which of the cells above have to run before a cell, so that it gives the same result as
-// after running the notebook from the top.
-import { type CellFacts, type Definition, factsOf } from './cell-facts';
+// Decides which of the cells above have to run before a cell, so that it uses the code that is on the
+// screen. README.md states the rule under "Earlier cells".
+import { factsOf } from './cell-facts';
+import { type Cell, graphOf, type Input, isAddedCell, mutableInputsOf } from './cell-graph';
+import type { Plan } from './earlier-cells';
+import type { KernelState } from './state';
 
-/** What has happened in a kernel so far. */
-export interface KernelState {
-  /** The ids of the cells that have run, whether they succeeded or not. */
-  ran: Set<string>;
-  /** The code that gave each value and type its present meaning. */
-  origins: Map<string, { cellId?: string; source: string }>;
+/** The source of each cell of the notebook, in order, by the cell's id. */
+type Code = Map<string, string>;
+
+/** Returns what has to happen before a cell runs. */
+export function planFor(targetId: string, code: Code, state: KernelState): Plan {
+  const cells = cellsUpTo(targetId, code, state);
+  const target = cells.at(-1);
+  if (!target) return { prerequisites: [], skipped: [] };
+  const outdated = state.outdatedAmong(cells);
+  /** The cells that will run. */
+  const chosen = new Set([target]);
+
+  /** Returns the cells that have to run because they define one of a cell's inputs. */
+  function parentsToRun(cell: Cell): Cell[] {
+    const overwritten = namesIn([...chosen].filter(({ index }) => index < cell.index));
+    const isStale = (input: Input): boolean =>
+      outdated.has(input.parent) || state.isLost(input) || overwritten.has(input.name);
+    return cell.inputs
+      .filter((input) => !input.imported && isStale(input))
+      .map(({ parent }) => parent)
+      .filter((parent) => !state.hasStartedServer(parent));
+  }
+
+  /** Returns the other cells that may change one of a cell's inputs, but haven't run with its latest value. */
+  function missedChanges(cell: Cell): { other: Cell; name: string }[] {
+    const values = new Set(mutableInputsOf(cell));
+    return cells.slice(0, cell.index).flatMap((other) => {
+      if (chosen.has(other) || state.hasStartedServer(other)) return [];
+      const isMissed = (input: Input): boolean =>
+        state.isEdited(other) || chosen.has(input.parent) || !state.hasSeen(other, input);
+      const missed = mutableInputsOf(other).find((input) => values.has(input) && isMissed(input));
+      return missed ? { other, name: missed.name } : [];
+    });
+  }
+
+  // Choosing a cell can change what the cells that were chosen earlier need, so this repeats.
+  for (let count = 0; count < chosen.size;) {
+    count = chosen.size;
+    for (const cell of chosen) {
+      for (const parent of parentsToRun(cell)) chosen.add(parent);
+      for (const { other } of missedChanges(cell)) {
+        // The learner's own code may do anything, so it runs only for its definitions.
+        if (!isAddedCell(other.id) && !state.isEdited(other)) chosen.add(other);
+      }
+    }
+  }
+
+  const inputs = new Set([...chosen].flatMap((cell) => cell.inputs));
+  const imports = [...inputs].filter((input) => isMissingImport(input, code, state));
+  const needed = new Set([...chosen, ...imports.map(({ parent }) => parent)]);
+  const skipped = [...chosen].flatMap(missedChanges);
+  return {
+    prerequisites: cells
+      .filter((cell) => cell !== target && needed.has(cell))
+      .map((cell) => ({
+        cellId: cell.id,
+        source: chosen.has(cell) ? cell.source : cell.imports,
+        isImportsOnly: !chosen.has(cell),
+        cellsAbove: target.index - cell.index,
+        defines: cell.definitions.find(({ imported }) => !imported)?.name,
+      })),
+    skipped: skipped.map(({ other, name }) => ({ cellId: other.id, mayChange: name })),
+  };
 }
-
-/** Code that has to run first. */
-export interface Prerequisite {
-  cellId: string;
-  source: string;
-  /** The source has only the cell's imports, because nothing else in that cell is needed. */
-  isImportsOnly: boolean;
-  /** The distance from the cell that needs it, which is 1 for the code cell directly above. */
-  cellsAbove: number;
-  /** The first name that the cell declares, which helps the reader to find the cell. */
-  defines?: string;
-}
-
-interface Cell extends CellFacts {
-  id: string;
-  source: string;
-  index: number;
-}
-
-/** Editors give new cells hexadecimal ids, whereas the cells of a published notebook have names. */
-const ADDED_BY_READER = /^[0-9a-f-]{8,}$/;
-/** JavaScript moves such keys to the front of an object, so a request loses these cells' positions. */
-const INTEGER = /^(0|[1-9]\d*)$/;
 
 /**
- * Returns the code that has to run before a cell, in the notebook's order. It never contains a cell
- * that has run, and it is empty if it is unclear what is needed.
- *
- * @param code the source of each cell of the notebook, in order, by the cell's id
+ * Returns the target and the code cells above it. A name that a cell further down has redefined
+ * doesn't count as an input, so its value stays until the definition above is edited.
  */
-export function prerequisitesOf(
-  targetId: string,
-  code: Map<string, string>,
-  state: KernelState,
-): Prerequisite[] {
+function cellsUpTo(targetId: string, code: Code, state: KernelState): Cell[] {
   const sources = [...code].filter(([, source]) => source.trim() !== '');
-  const ids = sources.map(([id]) => id);
-  if (!ids.includes(targetId) || ids.some((id) => INTEGER.test(id))) return [];
-  const cells = sources
-    .slice(0, ids.indexOf(targetId) + 1)
-    .map(([id, source], index): Cell => ({ id, source, index, ...factsOf(source) }));
-  const target = cells.at(-1)!;
-  const needs = findNeeds(cells, state);
-  if (!needs) return [];
-
-  const steps = cells
-    .slice(0, -1)
-    .filter((cell) => needs.whole.has(cell) || needs.imports.has(cell));
-  const isFromBelow = (name: string, cell: Cell): boolean =>
-    ids.indexOf(state.origins.get(name)?.cellId ?? '') > cell.index;
-  // A cell below may have run and redefined a name. That cell can't be repeated, so its value must
-  // neither be overwritten, nor be read in place of the earlier value.
-  const isOutOfOrder = (cell: Cell): boolean =>
-    (needs.whole.has(cell)
-      ? [...cell.definitions, ...reachedBy(cell, cells).keys()]
-      : cell.definitions.filter(({ imported }) => imported)
-    ).some((each) => isFromBelow(each.name, cell) && !isImported(each, state));
-  if (steps.some(isOutOfOrder)) return [];
-
-  return steps.map((cell) => ({
-    cellId: cell.id,
-    source: needs.whole.has(cell) ? cell.source : cell.imports,
-    isImportsOnly: !needs.whole.has(cell),
-    cellsAbove: target.index - cell.index,
-    defines: cell.definitions.find(({ imported }) => !imported)?.name,
-  }));
+  const count = sources.findIndex(([id]) => id === targetId) + 1;
+  const below = new Set(sources.slice(count).map(([id]) => id));
+  const isRedefinedBelow = ({ name, parent }: Input): boolean => {
+    const { cellId = '', notebook } = state.intactOriginOf(name, code) ?? {};
+    return below.has(cellId) && notebook?.get(parent.id) === parent.source;
+  };
+  const cells = graphOf(sources.slice(0, count));
+  for (const cell of cells) cell.inputs = cell.inputs.filter((input) => !isRedefinedBelow(input));
+  return cells;
 }
 
-/** Finds the cells that the last one needs, or returns `undefined` if that is unclear. */
-function findNeeds(
-  cells: Cell[],
-  state: KernelState,
-): { whole: Set<Cell>; imports: Set<Cell> } | undefined {
-  const whole = new Set(cells.slice(-1));
-  const imports = new Set<Cell>();
-  const mayChange = new Set<Cell>();
-  const defining = new Set<Cell>();
-  // A loop over a set also visits the members that are added during the loop.
-  for (const cell of whole) {
-    for (const [definition, origin] of reachedBy(cell, cells)) {
-      if (state.ran.has(origin.id) || isImported(definition, state)) continue;
-      if (definition.imported) imports.add(origin);
-      else for (const set of [whole, defining]) set.add(origin);
-    }
-    const mutable = mutableValuesOf(cell, cells);
-    for (const other of cells.slice(0, cell.index)) {
-      if (state.ran.has(other.id)) continue;
-      if (!mutableValuesOf(other, cells).some((each) => mutable.includes(each))) continue;
-      for (const set of [whole, mayChange]) set.add(other);
-    }
-  }
-  // A reader's own cell may do anything, so it runs only if it defines something that is needed.
-  const isRisky = (cell: Cell): boolean => ADDED_BY_READER.test(cell.id) && !defining.has(cell);
-  return [...mayChange].some(isRisky) ? undefined : { whole, imports };
+/** An import isn't missing if any cell has made the same one. */
+function isMissingImport({ name, imported }: Input, code: Code, state: KernelState): boolean {
+  if (!imported) return false;
+  const { definitions } = factsOf(state.intactOriginOf(name, code)?.source ?? '');
+  return !definitions.some((each) => each.name === name && each.imported === imported);
 }
 
-/**
- * Returns the definitions that a cell refers to, directly or through others, each with its cell. The
- * nearest definition above counts, even in an older function, because functions see new values.
- */
-function reachedBy(cell: Cell, cells: Cell[]): Map<Definition, Cell> {
-  const reached = new Map<Definition, Cell>();
-  const names = new Set(cell.uses);
-  for (const name of names) {
-    const isIt = (definition: Definition): boolean => definition.name === name;
-    const origin = cells.slice(0, cell.index).findLast((each) => each.definitions.some(isIt));
-    for (const definition of origin?.definitions.filter(isIt) ?? []) {
-      reached.set(definition, origin!);
-      for (const other of definition.refersTo) names.add(other);
-    }
-  }
-  return reached;
-}
-
-/** Returns the values of earlier cells that a cell may change, or whose changes it may notice. */
-function mutableValuesOf(cell: Cell, cells: Cell[]): Definition[] {
-  if (cell.isDeferred) return [];
-  return [...reachedBy(cell, cells).keys()].filter(({ isMutable }) => isMutable);
-}
-
-/** Returns whether the kernel already has the same import, from any cell. */
-function isImported({ name, imported }: Definition, { origins }: KernelState): boolean {
-  const origin = origins.get(name);
-  if (!imported || !origin) return false;
-  return factsOf(origin.source).definitions.some(
-    (each) => each.name === name && each.imported === imported,
-  );
+function namesIn(cells: Cell[]): Set<string> {
+  return new Set(cells.flatMap(({ definitions }) => definitions.map(({ name }) => name)));
 }

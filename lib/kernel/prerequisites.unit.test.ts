@@ -1,25 +1,46 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import fc from 'fast-check';
 import { factsOf } from './cell-facts';
-import { type KernelState, prerequisitesOf } from './prerequisites';
+import { planFor } from './prerequisites';
+import { KernelState } from './state';
 
 /** The id of a cell that a learner has added in JupyterLab. */
 const OWN = '0b5f0c1e-7d5e-4c57-9b0e-3f2a6f1d8c44';
 const IMPORT = "import { sep } from 'node:path';";
 
-/** Returns the ids of the cells that `target` needs, after the cells in `ran` have run in that order. */
-function neededIn(notebook: Record<string, string>, ran: string[]): string[] {
-  const state: KernelState = { ran: new Set(ran), origins: new Map() };
-  for (const cellId of ran) {
-    const source = notebook[cellId];
-    for (const { name } of factsOf(source).definitions) state.origins.set(name, { cellId, source });
-  }
-  return prerequisitesOf('target', new Map(Object.entries(notebook)), state).map(
-    ({ cellId, isImportsOnly }) => (isImportsOnly ? `imports of ${cellId}` : cellId),
-  );
+type Notebook = Record<string, string>;
+
+/** Records a run without running anything. A cell's own words say how it ends. */
+function record(state: KernelState, notebook: Notebook, cellId: string): void {
+  const source = notebook[cellId];
+  const names = factsOf(source).definitions.map(({ name }) => name);
+  const hasThrown = source.includes('fail()');
+  const run = { cellId, source, hasThrown, hasStartedServer: source.includes('start(') };
+  const defined = hasThrown || source.includes('// type error') ? [] : names;
+  state.record({ ...run, notebook: new Map(Object.entries(notebook)) }, names, defined);
 }
 
-type Case = [notebook: Record<string, string>, needed: string[], ran?: string[]];
+/** An id stands for running that cell, and an object for editing cells. An empty text deletes a cell. */
+type Action = string | Notebook;
+
+/** Returns what happens before `target` runs, after the learner has taken these actions. */
+function planAfter(initial: Notebook, actions: Action[]): string[] {
+  const [state, notebook] = [new KernelState(), { ...initial }];
+  for (const action of actions) {
+    if (typeof action === 'string') record(state, notebook, action);
+    else Object.assign(notebook, action);
+  }
+  const { prerequisites, skipped } = planFor('target', new Map(Object.entries(notebook)), state);
+  return [
+    ...prerequisites.map(({ cellId, isImportsOnly }) =>
+      isImportsOnly ? `imports of ${cellId}` : cellId,
+    ),
+    ...new Set(skipped.map(({ cellId, mayChange }) => `skips ${cellId} for ${mayChange}`)),
+  ];
+}
+
+type Case = [notebook: Notebook, plan: string[], actions?: Action[]];
 
 const CASES: Record<string, Case> = {
   'definitions are followed, and unrelated cells are left out, even broken ones': [
@@ -108,32 +129,168 @@ const CASES: Record<string, Case> = {
     { a: 'const list = [1];', [OWN]: 'for (;;);', target: 'list' },
     ['a'],
   ],
-  "nothing runs if a learner's own cell may change a value": [
+  "a learner's own cell is skipped and reported if it may change a value": [
     { a: 'const db = await start();', [OWN]: 'await db.drop()', target: 'db' },
-    [],
+    ['a', `skips ${OWN} for db`],
   ],
-  'nothing runs if that would overwrite the value of a cell below': [
-    { a: 'const x = 1, y = 1;', b: 'const x = 2;', target: '[x, y]' },
+  "a learner's own cell isn't reported once it has run": [
+    { a: 'const list = [];', [OWN]: 'list.push(1)', target: 'list' },
     [],
+    ['a', OWN],
+  ],
+  "after an edit, the course's changes are repeated, and the learner's are reported": [
+    { a: 'const list = [];', b: 'list.push(1)', [OWN]: 'list.push(2)', target: 'list' },
+    ['a', 'b', `skips ${OWN} for list`],
+    ['a', 'b', OWN, { a: 'const list = [0];' }],
+  ],
+  "an edited cell that only changes a value isn't repeated, but reported": [
+    { a: 'const list = [];', b: 'list.push(1)', target: 'list' },
+    ['skips b for list'],
+    ['a', 'b', { b: 'list.push(2)' }],
+  ],
+  'an edited answer is repeated, even if it awaits something': [
+    { a: 'const x = 1;', target: 'x' },
+    ['a'],
+    ['a', 'target', { a: 'const x = await f();' }],
+  ],
+  "a new blank line isn't an edit": [
+    { a: 'const x = 1;', target: 'x' },
+    [],
+    ['a', { a: 'const x = 1;\n' }],
+  ],
+  'an edited helper is repeated, and so is the answer that uses it': [
+    { a: 'const x = 1;', b: 'const y = x + 1;', target: 'y' },
+    ['a', 'b'],
+    ['a', 'b', { a: 'const x = 2;' }],
+  ],
+  'an answer is repeated after its edited helper has run': [
+    { a: 'const x = 1;', b: 'const y = x + 1;', target: 'y' },
+    ['b'],
+    ['a', 'b', { a: 'const x = 2;' }, 'a'],
+  ],
+  'rerunning an unchanged function repeats nothing': [
+    { a: 'function f() {}', b: 'const y = f();', target: 'y' },
+    [],
+    ['a', 'b', 'a'],
+  ],
+  'restarting a server repeats the cells that used the old one': [
+    { a: 'const db = await start();', b: 'const night = await fill(db);', target: 'night' },
+    ['b'],
+    ['a', 'b', 'a'],
+  ],
+  'a cell that has started a server is never repeated': [
+    { a: 'const port = 1;', b: 'const db = await start(port);', c: 'db.fill()', target: 'db' },
+    ['a'],
+    ['a', 'b', 'c', { a: 'const port = 2;', b: 'const db = await start(port, 2);' }],
+  ],
+  "a server's cell is still known after a run that didn't start": [
+    { a: 'const db = await start();', target: 'db' },
+    [],
+    ['a', { a: 'const db = 1; // type error' }, 'a', { a: 'const db = await start();' }],
+  ],
+  "a cell that threw isn't repeated": [{ a: 'const x = fail();', target: 'x' }, [], ['a']],
+  "a cell that didn't start is tried again": [
+    { a: 'const x = 1; // type error', target: 'x' },
+    ['a'],
+    ['a'],
+  ],
+  'an answer is restored after a scratch cell above it has overwritten it': [
+    { [OWN]: 'const x = 0;', a: 'const x = 1;', target: 'x' },
+    ['a'],
+    ['a', OWN],
+  ],
+  'an answer is restored after the scratch cell that overwrote it was deleted': [
+    { a: 'const x = 1;', [OWN]: 'const x = 0;', target: 'x' },
+    ['a'],
+    ['a', OWN, { [OWN]: '' }],
+  ],
+  'an answer is restored if a cell that has to run overwrites it': [
+    { a: 'const x = 1, y = 1;', b: 'const x = 2;', target: '[x, y]' },
+    ['a', 'b'],
     ['b'],
   ],
-  'nothing runs if a cell would read the value of a cell below': [
-    { a: 'const x = 1;', b: 'const y = x;', c: 'const x = 2;', target: 'y' },
-    [],
+  "a cell doesn't read the value of a later cell above the target": [
+    { a: 'const x = 1;', b: 'const y = x;', c: 'const x = 2;', target: '[x, y]' },
+    ['a', 'b', 'c'],
     ['a', 'c'],
+  ],
+  'a definition below the target stays once it has run': [
+    { a: 'const x = 1;', target: 'x', [OWN]: 'const x = 2;' },
+    [],
+    [OWN],
+  ],
+  'a definition below the target gives way to an edit above': [
+    { a: 'const x = 1;', target: 'x', [OWN]: 'const x = 2;' },
+    ['a'],
+    [OWN, { a: 'const x = 3;' }],
+  ],
+  "an import isn't taken from a scratch cell that repeats it": [
+    { a: IMPORT, [OWN]: "import { sep, typo } from 'node:path'; // type error", target: 'sep' },
+    ['imports of a'],
+    ['a', OWN],
+  ],
+  'an import is repeated after its cell has been edited': [
+    { a: IMPORT, target: 'sep' },
+    ['imports of a'],
+    ['a', { a: "import { join, sep } from 'node:path';" }],
   ],
   'the same import in a cell below is no obstacle': [
     { a: `${IMPORT} const x = sep;`, target: 'x', b: IMPORT },
     ['a'],
     ['b'],
   ],
-  "nothing runs if an integer id has hidden the cells' order": [
-    { target: 'x', 12345678: 'const x = 1;' },
-    [],
-  ],
   "nothing runs for a cell that isn't in the notebook": [{ a: 'const x = 1;', b: 'x' }, []],
 };
 
-for (const [claim, [notebook, needed, ran = []]] of Object.entries(CASES)) {
-  test(claim, () => assert.deepEqual(neededIn(notebook, ran), needed));
+for (const [claim, [notebook, plan, actions = []]] of Object.entries(CASES)) {
+  test(claim, () => assert.deepEqual(planAfter(notebook, actions), plan));
 }
+
+test('after any edits and runs, the last cell gets the values of a run from the top', () => {
+  const cell = fc.record({
+    name: fc.constantFrom('a', 'b', 'c', 'd'),
+    uses: fc.subarray(['a', 'b', 'c', 'd'], { maxLength: 2 }),
+    version: fc.nat(2),
+  });
+  const action = fc.record({ index: fc.nat(5), edit: fc.option(cell, { freq: 2 }) });
+  const sourceOf = ({ name, uses, version }: { name: string; uses: string[]; version: number }) =>
+    `const ${name} = [${[version, ...uses.filter((other) => other !== name)].join(', ')}];`;
+  const evaluate = (source: string, values: Record<string, unknown>): void => {
+    const [name, , ...uses] = source.slice('const '.length).match(/\w+/g)!;
+    values[name] = [source, ...uses.map((other) => values[other])];
+  };
+  const cases = fc.property(
+    fc.array(cell, { minLength: 6, maxLength: 6 }),
+    fc.array(action, { maxLength: 12 }),
+    (cells, actions) => {
+      const notebook: Notebook = Object.fromEntries([
+        ...['a', 'b', 'c', 'd'].map((name) => [`first-${name}`, `const ${name} = [0];`]),
+        ...cells.map((each, index) => [`cell-${index}`, sourceOf(each)]),
+        ['target', 'const all = [0, a, b, c, d];'],
+      ]);
+      const [state, values] = [new KernelState(), {} as Record<string, unknown>];
+      const run = (id: string): void => {
+        const { prerequisites } = planFor(id, new Map(Object.entries(notebook)), state);
+        for (const each of [...prerequisites.map(({ cellId }) => cellId), id]) {
+          evaluate(notebook[each], values);
+          record(state, notebook, each);
+        }
+      };
+      for (const { index, edit } of actions) {
+        if (edit) notebook[`cell-${index}`] = sourceOf(edit);
+        else run(`cell-${index}`);
+      }
+      run('target');
+      const fromTheTop: Record<string, unknown> = {};
+      for (const source of Object.values(notebook)) evaluate(source, fromTheTop);
+      assert.deepEqual(values.all, fromTheTop.all);
+    },
+  );
+  fc.assert(cases, { seed: 79, numRuns: 500 });
+});
+
+test('every cell of a long chain is needed', () => {
+  const chain = Array.from({ length: 300 }, (_, i) => [`v${i}`, `const v${i + 1} = [v${i}];`]);
+  const notebook = { ...Object.fromEntries(chain), target: 'v300' };
+  assert.deepEqual(planAfter(notebook, []), Object.keys(notebook).slice(0, -1));
+});
