@@ -17,6 +17,10 @@ export interface ManifestEntry {
   taskMinutes?: number;
   /** The number of its graded questions, or of its tasks and puzzles before "Going further". */
   checks?: number;
+  /** The names of those tasks' checks and of those puzzles, such as `checkToken` and `awsDns`, for the Course panel. */
+  tasks?: string[];
+  /** The name of each graded question's answer, by the question's id, for the Course panel. */
+  answers?: Record<string, string>;
   /** The time limit for one cell or one check. */
   timeLimitSeconds: number;
   /** The programs that its cells and checks start, by their names in `npm run offline`. */

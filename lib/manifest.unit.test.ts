@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { difference, uniq } from 'lodash';
-import { checksIn } from './course/jupyterlab/lease-lab/progress.mjs';
+import { checksOf } from './course/jupyterlab/lease-lab/progress.mjs';
 import { manifest, NOTEBOOK_FORMAT } from './manifest';
 import { PROGRAM_NAMES } from './real/servers/programs';
 import { needsShipped, NOTEBOOKS, shipped } from './test/shipped';
@@ -11,9 +11,13 @@ test('the manifest lists each notebook once, under its number', () => {
   for (const { file, number } of manifest) assert.ok(file.includes(`/${number}-`), file);
 });
 
-test("the manifest has the number of each notebook's checks", needsShipped(), () => {
-  for (const { file, checks = 0 } of manifest) {
-    assert.equal(checks, checksIn(JSON.parse(shipped(file)).cells).length, file);
+test("the manifest has the number and the names of each notebook's checks", needsShipped(), () => {
+  for (const entry of manifest) {
+    const { file, kind, checks = 0 } = entry;
+    const inCells = checksOf({ kind }, JSON.parse(shipped(file)).cells);
+    const listed = checksOf(entry, []).map(({ name, answer }) => ({ name, answer }));
+    assert.deepEqual(listed, inCells, file);
+    assert.equal(checks, listed.length, file);
   }
 });
 

@@ -50,7 +50,7 @@ export function mutableInputsOf({ isDeferred, inputs }: Cell): Input[] {
 
 /**
  * Editors give new cells hexadecimal ids, whereas the cells of a published notebook have names. The
- * JupyterLab extension has the same rule, and `added-cells.unit.test.ts` tests both copies.
+ * JupyterLab extension has the same rule, and `shared-rules.unit.test.ts` tests both copies.
  */
 export function isAddedCell(id: string): boolean {
   return /^[\da-f-]{8,}$/.test(id);

@@ -1,6 +1,6 @@
 // The parts of JupyterLab's API that the extension uses. JupyterLab's own types would add dozens of
 // packages to every learner's installation.
-import type { SavedCell, SavedOutput } from './progress.mjs';
+import type { SavedCell, SavedOutput } from './verdicts.mjs';
 
 export interface Signal<Value = unknown> {
   connect(listener: (sender: unknown, value: Value) => void): void;
@@ -10,13 +10,22 @@ export interface CellModel {
   id: string;
   type: string;
   executionState?: string;
+  /** The cell has been edited since it last ran. */
+  isDirty?: boolean;
   sharedModel: { getSource(): string };
-  outputs?: { toJSON(): SavedOutput[]; set(index: number, output: SavedOutput): void };
+  outputs?: {
+    length: number;
+    get(index: number): { type: string } | undefined;
+    set(index: number, output: SavedOutput): void;
+    clear(): void;
+    toJSON(): SavedOutput[];
+  };
 }
 
 export interface Cell {
   model: CellModel;
   node: HTMLElement;
+  isHidden: boolean;
   outputHidden?: boolean;
   headingCollapsed?: boolean;
   toggleClass(name: string, force: boolean): void;
@@ -34,7 +43,11 @@ export interface Model {
 export interface Kernel {
   status: string;
   connectionStatus: string;
-  requestExecute(content: object, disposeOnDone?: boolean, metadata?: object): unknown;
+  requestExecute(
+    content: object,
+    disposeOnDone?: boolean,
+    metadata?: object,
+  ): { done: Promise<{ content: { ranFirst?: Record<string, string> } }> };
 }
 
 export interface Context {
@@ -50,20 +63,33 @@ export interface Context {
     hasNoKernel: boolean;
     kernelChanged: Signal;
   };
-  contentsModel: { hash?: string } | null;
+  contentsModel: { hash?: string; writable?: boolean } | null;
+  fileChanged: Signal;
   save(): Promise<void>;
   revert(): Promise<void>;
-  /** This method is private, so another version of JupyterLab may not have it. */
+  /** These methods are private, so another version of JupyterLab may not have them. */
   _maybeSave?(options: object): Promise<unknown>;
+  _raiseConflict?(onDisk: object, version: object): Promise<unknown>;
 }
 
 /** A notebook's tab. */
 export interface Panel {
   context: Context;
-  content: { widgets: Cell[]; activeCell: Cell | null; node: HTMLElement; activate(): void };
+  node: HTMLElement;
+  content: {
+    widgets: Cell[];
+    activeCell: Cell | null;
+    activeCellIndex: number;
+    node: HTMLElement;
+    /** The element that scrolls. */
+    outerNode: HTMLElement;
+    activate(): void;
+    scrollToItem(index: number, align: 'start'): Promise<void>;
+  };
   title: { className: string };
   isVisible: boolean;
   isDisposed: boolean;
+  setFragment(anchor: string): void;
   close(): void;
 }
 
@@ -94,6 +120,7 @@ export interface Registry {
 
 export interface Contents {
   get(path: string, options?: object): Promise<{ content: unknown; hash?: string }>;
+  save(path: string, file: object): Promise<unknown>;
   fileChanged: Signal;
 }
 
@@ -134,8 +161,12 @@ export interface Session {
 /** What the extension takes from JupyterLab's packages. */
 export interface Packages {
   ILayoutRestorer: unknown;
-  NotebookActions: { executed: Signal<{ notebook: { parent: Tab | null }; cell: Cell }> };
+  NotebookActions: Record<
+    'executed' | 'executionScheduled',
+    Signal<{ notebook: { parent: Tab | null }; cell: Cell }>
+  >;
   PageConfig: { getOption(name: string): string };
   SessionAPI: { listRunning(settings: unknown): Promise<Session[]> };
+  showErrorMessage(title: string, message: string): Promise<void>;
   Widget: new (options: { tag: string }) => Widget;
 }

@@ -1,30 +1,36 @@
 // Covers a task's explanation until the task passes or the reader asks for it.
-import { forEachLoad, withoutAddedCells } from './notebooks.mjs';
-import { isTask, verdictOf } from './progress.mjs';
+import { callIn } from './code.mjs';
+import { forEachLoad } from './notebooks.mjs';
+import { codeOf, isCurrent, joined, nameOf, verdictsIn } from './verdicts.mjs';
 /** @import { App, Packages, Panel } from './api.js' */
 
 const BUTTON = 'lease-lab-continue';
 const COVERED = 'lease-lab-covered';
 const HEADING = 'h1, h2, h3, h4, h5, h6';
+/** The cell that explains a task or a puzzle has one of these folds. */
+const ANSWER_FOLD = /<summary>Show (our answer|the race)</;
 
 /** @param {App} app @param {Packages} packages */
 export function coverExplanations({ docRegistry }, { NotebookActions }) {
-  /** The functions that remove a tab's covers, by the ids of their tasks. @type {WeakMap<object, Map<unknown, () => void>>} */
+  /** A tab's covers, each with the name of its check. @type {WeakMap<object, { name?: string, uncover(): void }[]>} */
   const covers = new WeakMap();
   /** @param {Panel} panel */
   const uncoverPassed = (panel) => {
     const { cells } = panel.context.model.toJSON();
-    for (const task of cells.filter(isTask)) {
-      if (verdictOf(task, cells)?.result === 'passed') covers.get(panel)?.get(task.id)?.();
-    }
+    const passed = verdictsIn(cells)
+      .filter((verdict) => verdict.result === 'passed' && isCurrent(verdict, codeOf(cells)))
+      .map(nameOf);
+    for (const { name, uncover } of covers.get(panel) ?? []) if (passed.includes(name)) uncover();
   };
   forEachLoad(docRegistry, (panel, { model }) => {
-    covers.get(panel)?.forEach((uncover) => uncover());
-    const cells = withoutAddedCells(model.toJSON().cells);
-    const tasks = cells.flatMap((cell, index) =>
-      isTask(cell) ? [/** @type {const} */ ([cell.id, cover(panel, cells[index + 1]?.id)])] : [],
-    );
-    covers.set(panel, new Map(tasks));
+    covers.get(panel)?.forEach(({ uncover }) => uncover());
+    const { cells } = model.toJSON();
+    const explanations = cells.flatMap(({ id, cell_type, source }, index) => {
+      if (cell_type !== 'markdown' || !ANSWER_FOLD.test(joined(source))) return [];
+      const nearestCheck = callIn(...codeOf(cells.slice(0, index)).reverse());
+      return nearestCheck ? { name: nearestCheck.name, uncover: cover(panel, id) } : [];
+    });
+    covers.set(panel, explanations);
     uncoverPassed(panel);
   });
   NotebookActions.executed.connect((_, { notebook: { parent } }) => {

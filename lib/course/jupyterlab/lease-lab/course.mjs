@@ -1,18 +1,35 @@
 // Reads the course's files through Jupyter's server.
+import { passedAnswerPath, readPassedAnswer } from './passed-answers.mjs';
 /** @import { App } from './api.js' */
-/** @import { SavedCell } from './progress.mjs' */
+/** @import { SavedCell, Verdict } from './verdicts.mjs' */
 
 /**
  * A notebook in `lib/manifest.json`, whose fields `lib/manifest.ts` explains.
  *
- * @typedef {{ number: string, kind: string, file: string, solution?: string, topic: string, section?: string, optional?: boolean, checks?: number }} Entry
+ * @typedef {{ number: string, kind: string, file: string, solution?: string, topic: string, section?: string, optional?: boolean, shortPath?: boolean, tasks?: string[], answers?: Record<string, string> }} Entry
  */
 
+/** A notebook is incomplete while it is being saved, so it gets this many more tries. */
+const RETRIES = 3;
+const RETRY_DELAY_MS = 200;
+
 /** Asking for text spares the server from validating a notebook. @param {App} app @param {string} path */
-async function readJson({ serviceManager }, path) {
+async function readText({ serviceManager }, path) {
   const options = { type: 'file', format: 'text', content: true };
   const { content } = await serviceManager.contents.get(path, options);
-  return JSON.parse(String(content).trimStart()); // Trimming also removes a byte order mark.
+  return String(content).trimStart(); // Trimming also removes a byte order mark.
+}
+
+/** @param {App} app @param {string} path */
+const readJson = async (app, path) => JSON.parse(await readText(app, path));
+
+/** @param {App} app @param {string} path @returns {Promise<SavedCell[] | undefined>} */
+async function readCells(app, path, retries = RETRIES) {
+  const notebook = await readJson(app, path).catch(() => undefined);
+  if (Array.isArray(notebook?.cells)) return notebook.cells;
+  if (retries === 0) return undefined;
+  await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
+  return readCells(app, path, retries - 1);
 }
 
 /**
@@ -31,18 +48,21 @@ export function filesOf(course) {
   return course.flatMap(({ file, solution }) => (solution ? [file, solution] : [file]));
 }
 
-/** The cells that the course's notebooks have on disk. */
-export class SavedNotebooks {
-  /** @type {Map<string, { modified?: string, cells?: SavedCell[] }>} */
+/** @param {string} path */
+const directoryOf = (path) => path.replace(/\/[^/]*$/, '');
+
+/** What the course's notebooks and their passed answers contain on disk. */
+export class SavedWork {
+  /** @type {Map<string, { modified?: string, cells?: SavedCell[], pass?: Verdict }>} */
   #files = new Map();
   #refreshing = Promise.resolve();
   #app;
-  #paths;
+  #notebooks;
 
   /** @param {App} app @param {Entry[]} course */
   constructor(app, course) {
     this.#app = app;
-    this.#paths = filesOf(course);
+    this.#notebooks = filesOf(course);
   }
 
   /** Returns `undefined` for a notebook that is missing or damaged. @param {string} path */
@@ -50,27 +70,52 @@ export class SavedNotebooks {
     return this.#files.get(path)?.cells;
   }
 
+  /** Returns the last pass of one of a notebook's checks. @param {string} path @param {string} name */
+  passOf(path, name) {
+    return this.#files.get(passedAnswerPath(path, name))?.pass;
+  }
+
   /** Reads the files that have changed. Calls take turns, so that an old reply can't replace a newer one. */
   refresh() {
     return (this.#refreshing = this.#refreshing.then(() => this.#readChanges()));
   }
 
+  /** Waits for the reads that are under way. */
+  untilRefreshed() {
+    return this.#refreshing;
+  }
+
   async #readChanges() {
-    const { contents } = this.#app.serviceManager;
-    const directories = [...new Set(this.#paths.map((path) => path.split('/')[0]))];
-    const listings = await Promise.allSettled(directories.map((name) => contents.get(name)));
+    const listed = await this.#list(this.#notebooks.map(directoryOf));
     // If the server has stopped, the last state that we know is better than an empty course.
-    if (listings.every(({ status }) => status === 'rejected')) return;
-    const listed = /** @type {{ path: string, last_modified: string }[]} */ (
-      listings.flatMap((listing) => (listing.status === 'fulfilled' ? listing.value.content : []))
-    );
-    const reads = this.#paths.map(async (path) => {
-      const modified = listed.find((file) => file.path === path)?.last_modified;
+    if (listed.size === 0) return;
+    const directories = this.#notebooks.map((path) => directoryOf(passedAnswerPath(path, '')));
+    const passes = await this.#list(directories.filter((path) => listed.has(path)));
+    const files = new Map([...listed, ...passes]);
+    for (const path of this.#files.keys()) if (!files.has(path)) this.#files.delete(path);
+
+    const reads = [...files].map(async ([path, modified]) => {
       if (modified === this.#files.get(path)?.modified) return;
-      const notebook = await readJson(this.#app, path).catch(() => undefined);
-      const isReadable = Array.isArray(notebook?.cells);
-      this.#files.set(path, isReadable ? { modified, cells: notebook.cells } : {});
+      if (this.#notebooks.includes(path)) {
+        const cells = await readCells(this.#app, path);
+        this.#files.set(path, cells ? { modified, cells } : {});
+      } else if (passes.has(path)) {
+        const pass = await readText(this.#app, path).then(readPassedAnswer, () => undefined);
+        this.#files.set(path, pass ? { modified, pass } : {});
+      }
     });
     await Promise.all(reads);
+  }
+
+  /** Returns the time of each file's last change, by its path. @param {string[]} directories */
+  async #list(directories) {
+    const { contents } = this.#app.serviceManager;
+    const listings = await Promise.allSettled(
+      [...new Set(directories)].map((path) => contents.get(path)),
+    );
+    const files = /** @type {{ path: string, last_modified: string }[]} */ (
+      listings.flatMap((listing) => (listing.status === 'fulfilled' ? listing.value.content : []))
+    );
+    return new Map(files.map(({ path, last_modified }) => [path, last_modified]));
   }
 }

@@ -6,6 +6,7 @@
 {
   const PACKAGES = [
     '@jupyterlab/application',
+    '@jupyterlab/apputils',
     '@jupyterlab/coreutils',
     '@jupyterlab/notebook',
     '@jupyterlab/services',

@@ -10,6 +10,11 @@ export function isOurs(context) {
   return Boolean(context?.model.defaultKernelName?.endsWith('tslab'));
 }
 
+/** @param {Context | undefined} context */
+export function isSolution(context) {
+  return isOurs(context) && /(^|\/)solutions\//.test(context?.path ?? '');
+}
+
 /**
  * Calls `watch` once for each notebook, when the reader first turns to it.
  *
@@ -41,19 +46,37 @@ export function forEachPanel(registry, prepare) {
 }
 
 /**
+ * Is like `forEachPanel`, but leaves out a second view of a notebook that is already open.
+ *
+ * @param {Registry} registry @param {(context: Context) => void} prepare
+ */
+export function forEachContext(registry, prepare) {
+  /** @type {WeakSet<Context>} */
+  const seen = new WeakSet();
+  forEachPanel(registry, (_, context) => {
+    if (!seen.has(context)) prepare(context);
+    seen.add(context);
+  });
+}
+
+/**
  * Is like `forEachPanel`, but calls `prepare` again whenever the notebook is reloaded from its file.
  *
  * @param {Registry} registry @param {(panel: Panel, context: Context) => void} prepare
  */
 export function forEachLoad(registry, prepare) {
-  forEachPanel(registry, (panel, context) => {
-    const revert = context.revert.bind(context);
-    context.revert = async () => {
-      await revert();
-      if (!panel.isDisposed) prepare(panel, context);
-    };
-    prepare(panel, context);
-  });
+  forEachPanel(registry, (panel, context) => afterEachLoad(panel, () => prepare(panel, context)));
+}
+
+/** Calls `prepare` now, and after each reload of a tab that has loaded. @param {Panel} panel @param {() => void} prepare */
+export function afterEachLoad(panel, prepare) {
+  const { context } = panel;
+  const revert = context.revert.bind(context);
+  context.revert = async () => {
+    await revert();
+    if (!panel.isDisposed) prepare();
+  };
+  if (!panel.isDisposed) prepare();
 }
 
 /** Returns whether a notebook is still loading, its kernel is starting, or a cell is running. @param {Panel} panel */
@@ -79,10 +102,11 @@ export function openNotebook({ commands }, path) {
 
 /**
  * Returns the cells that the learner hasn't added, so that a note or an experiment doesn't separate a
- * cell from its explanation. JupyterLab gives a new cell a UUID, and none of our cells has one.
+ * cell from its explanation. Editors give new cells hexadecimal ids. Of our cells, only one text in
+ * lesson 06 has such an id, and it can't be renamed. The kernel has the same rule, and `shared-rules.unit.test.ts` tests both copies.
  *
  * @template {{ id?: string }} Cell @param {Iterable<Cell>} cells
  */
 export function withoutAddedCells(cells) {
-  return [...cells].filter(({ id = '' }) => !/^[\da-f]{8}-[\da-f-]{27}$/.test(id));
+  return [...cells].filter(({ id = '' }) => !/^[\da-f-]{8,}$/.test(id) || id === 'f5b7e916');
 }

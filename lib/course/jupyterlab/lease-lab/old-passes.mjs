@@ -1,6 +1,6 @@
 // Lets an edit withdraw a pass that was saved with release 1.0.0.
-import { forEachPanel } from './notebooks.mjs';
-import { checksIn, codeOf, isOldPass, recordOfOldPass } from './progress.mjs';
+import { forEachContext } from './notebooks.mjs';
+import { codeOf, isOldPass, recordOfOldPass } from './verdicts.mjs';
 /** @import { App } from './api.js' */
 
 /**
@@ -10,10 +10,10 @@ import { checksIn, codeOf, isOldPass, recordOfOldPass } from './progress.mjs';
  * @param {App} app
  */
 export function recordOldPasses({ docRegistry }) {
-  forEachPanel(docRegistry, (_, context) => {
+  forEachContext(docRegistry, (context) => {
     const { model } = context;
     const { cells } = model.toJSON();
-    const passes = checksIn(cells).filter(({ outputs }) => outputs?.some(isOldPass));
+    const passes = cells.filter(({ outputs }) => outputs?.some(isOldPass));
     if (passes.length === 0) return;
     const record = () => {
       if (context.isDisposed || passes.length === 0) return;

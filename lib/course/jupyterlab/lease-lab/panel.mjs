@@ -1,15 +1,19 @@
 // The Course panel, which lists the notebooks with the learner's progress.
-import { SavedNotebooks } from './course.mjs';
-import { forEachPanel, openNotebook, panelsIn } from './notebooks.mjs';
-import { checksIn, describeProgress, progressOf, titleOf } from './progress.mjs';
+import { SavedWork } from './course.mjs';
+import { forEachContext, openNotebook, panelsIn } from './notebooks.mjs';
+import { onPlaces, syncPlaces } from './places.mjs';
+import { checksOf, describeProgress, progressOf, titleOf } from './progress.mjs';
+import { throttled } from './timing.mjs';
 /** @import { App, Packages } from './api.js' */
 /** @import { Entry } from './course.mjs' */
-/** @typedef {{ entry: Entry, button: HTMLElement, title: HTMLElement, status: HTMLElement }} Row */
+/** @typedef {{ entry: Entry, button: HTMLElement, title: HTMLElement, next: HTMLElement, status: HTMLElement }} Row */
+/** @typedef {{ state: 'untouched' | 'attempted' | 'done', text: string }} Status */
 
-const TYPING_PAUSE_MS = 300;
+const DRAW_DELAY_MS = 300;
+const MISSING = "The file is missing or can't be read.";
 
 /** @param {App} app @param {Packages} packages @param {Entry[]} course */
-export function addCoursePanel(app, { Widget }, course) {
+export function addCoursePanel(app, { showErrorMessage, Widget }, course) {
   const { shell, docRegistry, serviceManager } = app;
   const href = new URL('panel.css', import.meta.url).href;
   add(document.head, 'link', { rel: 'stylesheet', href });
@@ -18,28 +22,35 @@ export function addCoursePanel(app, { Widget }, course) {
   panel.title.label = panel.title.caption = panel.node.ariaLabel = 'Course';
   shell.add(panel, 'left', { rank: 0 });
 
-  const rows = addRows(app, panel.node, course);
-  const saved = new SavedNotebooks(app, course);
-  const draw = () => rows.forEach((row) => showProgress(app, row, saved));
-  const refresh = () => void saved.refresh().then(draw);
-  let timer = 0;
-  forEachPanel(docRegistry, (_, { model }) =>
-    model.contentChanged.connect(() => {
-      clearTimeout(timer);
-      timer = window.setTimeout(draw, TYPING_PAUSE_MS);
-    }),
-  );
+  /** @param {Entry} entry */
+  const open = ({ file, number }) =>
+    openNotebook(app, file).catch(() => {
+      const advice = `If you have renamed or moved ${file}, undo that in the file browser. To get a new copy instead, run "npm run reset -- ${number}" in a terminal.`;
+      return showErrorMessage("This notebook can't be opened", advice);
+    });
+  const rows = addRows(panel.node, course, open);
+  const saved = new SavedWork(app, course);
+  /** The notebooks that have been read to their end. @type {string[]} */
+  let read = [];
+  const draw = () => drawRows(rows, saved, (entry) => statusOf(app, entry, saved, read));
+  const refresh = () => Promise.all([saved.refresh(), syncPlaces(app)]).then(draw);
+  const drawSoon = throttled(DRAW_DELAY_MS, () => saved.untilRefreshed().then(draw));
+  onPlaces((places) => {
+    if (places.read?.length !== read.length) drawSoon();
+    read = places.read ?? [];
+  });
+  forEachContext(docRegistry, ({ model }) => model.contentChanged.connect(drawSoon));
   serviceManager.contents.fileChanged.connect(refresh);
   // The learner may be returning from another window, or from `npm run reset` or `npm run update`.
   window.addEventListener('focus', refresh);
   const mark = () => markCurrent(rows, shell.currentWidget?.context?.path);
   shell.currentChanged.connect(() => {
     mark();
-    refresh();
+    void refresh();
   });
   // The current row can be scrolled into view only once the panel is visible and has its titles.
   new ResizeObserver(mark).observe(panel.node);
-  void saved.refresh().then(draw).then(mark);
+  void refresh().then(mark);
   return panel;
 }
 
@@ -48,17 +59,25 @@ function add(parent, tag, properties) {
   return parent.appendChild(Object.assign(document.createElement(tag), properties));
 }
 
-/** @param {App} app @param {HTMLElement} node @param {Entry[]} course @returns {Row[]} */
-function addRows(app, node, course) {
+/** @param {HTMLElement} node @param {Entry[]} course @param {(entry: Entry) => unknown} open @returns {Row[]} */
+function addRows(node, course, open) {
+  add(node, 'p', { textContent: '★ marks the two-hour path.' });
   const core = course.filter(({ optional }) => !optional);
   const others = course.filter(({ optional }) => optional);
   return [...core, ...others].map((entry) => {
     const heading = entry.optional ? entry === others[0] && 'Optional lessons' : entry.section;
     if (heading) add(node, 'h2', { textContent: heading });
-    const button = add(node, 'button', { onclick: () => openNotebook(app, entry.file) });
+    const button = add(node, 'button', { onclick: () => open(entry) });
     button.dataset.file = entry.file;
-    add(button, 'span', { textContent: entry.kind === 'lesson' ? entry.number : '' });
-    return { entry, button, title: add(button, 'span'), status: add(button, 'small') };
+    const number = add(button, 'span', {
+      textContent: entry.kind === 'lesson' ? entry.number : '',
+    });
+    if (entry.shortPath) {
+      add(number, 'span', { textContent: ' ★', role: 'img', ariaLabel: 'on the two-hour path' });
+    }
+    const [title, details] = [add(button, 'span'), add(button, 'small')];
+    const next = add(details, 'b', { textContent: 'Next', hidden: true });
+    return { entry, button, title, next, status: add(details, 'span') };
   });
 }
 
@@ -71,26 +90,42 @@ function markCurrent(rows, path) {
   }
 }
 
-/** @param {App} app @param {Row} row @param {SavedNotebooks} saved */
-function showProgress({ shell }, { entry, title, status }, saved) {
-  const { file, solution, topic, kind, checks = 0 } = entry;
-  const cells = saved.cellsOf(file);
-  title.textContent = (cells && titleOf(cells)) ?? topic;
-  // The manifest's count still holds if the learner has deleted a check's cell.
-  const total = Math.max(checks, checksIn(cells ?? []).length);
-  if (!cells || total === 0) {
-    status.textContent = cells ? '' : "The file is missing or can't be read.";
-    status.className = '';
-    return;
+/** @param {Row[]} rows @param {SavedWork} saved @param {(entry: Entry) => Status} statusFor */
+function drawRows(rows, saved, statusFor) {
+  let isNextFound = false;
+  for (const { entry, button, title, next, status } of rows) {
+    const { state, text } = statusFor(entry);
+    title.textContent = titleOf(saved.cellsOf(entry.file) ?? []) ?? entry.topic;
+    status.textContent = text;
+    button.dataset.state = state;
+    next.hidden = isNextFound || state === 'done' || Boolean(entry.optional);
+    isNextFound ||= !next.hidden;
   }
-  const graded = solution ? saved.cellsOf(solution) : undefined;
-  let progress = progressOf(cells, graded);
-  // An edit withdraws a pass at once. However, a new pass has to be saved first, as it does for a grade.
+}
+
+/** @param {App} app @param {Entry} entry @param {SavedWork} saved @param {string[]} read @returns {Status} */
+function statusOf({ shell }, entry, saved, read) {
+  const { file, kind } = entry;
+  const cells = saved.cellsOf(file);
+  if (!cells) return { state: 'untouched', text: MISSING };
+  const checks = checksOf(entry, cells);
+  if (checks.length === 0) {
+    return read.includes(file)
+      ? { state: 'done', text: '✓ Read' }
+      : { state: 'untouched', text: '' };
+  }
+  const sources = {
+    solution: saved.cellsOf(entry.solution ?? ''),
+    kept: checks.flatMap(({ name }) => saved.passOf(file, name) ?? []),
+  };
+  let progress = progressOf(checks, cells, sources);
+  // An edit withdraws a pass at once. However, a new answer has to be saved first, as it does for a grade.
   const context = panelsIn(shell).find((tab) => tab.context.path === file)?.context;
   if (context?.isReady && context.model.dirty) {
-    const unsaved = progressOf(context.model.toJSON().cells, graded);
+    const unsaved = progressOf(checks, context.model.toJSON().cells, sources);
     if (unsaved.passed < progress.passed) progress = unsaved;
   }
-  status.textContent = describeProgress(progress, total, kind === 'lesson' ? 'task' : 'question');
-  status.className = progress.passed >= total ? 'lease-lab-done' : '';
+  const text = describeProgress(progress, checks.length, kind === 'lesson' ? 'task' : 'question');
+  if (progress.passed === checks.length) return { state: 'done', text };
+  return { state: Object.values(progress).some(Boolean) ? 'attempted' : 'untouched', text };
 }

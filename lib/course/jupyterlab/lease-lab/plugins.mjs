@@ -1,16 +1,20 @@
 // Lists the parts of the extension.
 // Undocumented: Both extensions rely on JupyterLab's `_JUPYTERLAB` registry, its shared packages
 // and its CSS classes, and on replacing `requestExecute`, `commands.execute`, `context.save`,
-// `context.revert` and `context._maybeSave`.
+// `context.revert`, `context._maybeSave`, `context._raiseConflict` and `panel.setFragment`.
+import { keepBothVersions } from './conflicts.mjs';
 import { coverExplanations } from './continue.mjs';
 import { filesOf, readCourse } from './course.mjs';
 import { recordOldPasses } from './old-passes.mjs';
 import { addCoursePanel } from './panel.mjs';
+import { keepPassedAnswers } from './passed-answers.mjs';
 import { hideExplanations } from './predictions.mjs';
+import { keepPositions } from './reading.mjs';
 import { reloadChangedNotebooks } from './reloading.mjs';
 import { sendCodeOfAllCells } from './requests.mjs';
+import { showResults } from './results.mjs';
 import { resume } from './resume.mjs';
-import { cancelSavesOnClose, saveInTurn, saveOnLeaving, saveVerdicts } from './saving.mjs';
+import { cancelSavesOnClose, saveChanges, saveOnLeaving } from './saving.mjs';
 import { labelSolutions, skipFoldedAnswers } from './solutions.mjs';
 import { closeOldNotebooks } from './tabs.mjs';
 /** @import { App, Packages, Restorer } from './api.js' */
@@ -32,17 +36,20 @@ async function guideThroughCourse(app, packages, restorer) {
     const { fresh } = await app.shell.restored;
     if (isNewVisit || fresh) app.shell.activateById(panel.id);
     closeOldNotebooks(app, packages, filesOf(course));
-    reloadChangedNotebooks(app, filesOf(course));
   });
 }
 
 /** @type {((app: App, packages: Packages, restorer: Restorer | null) => unknown)[]} */
 export const PLUGINS = [
   sendCodeOfAllCells,
-  saveInTurn,
+  showResults,
+  saveChanges,
   cancelSavesOnClose,
   saveOnLeaving,
-  saveVerdicts,
+  keepBothVersions,
+  reloadChangedNotebooks,
+  keepPassedAnswers,
+  keepPositions,
   skipFoldedAnswers,
   hideExplanations,
   coverExplanations,

@@ -1,27 +1,12 @@
-// Works out a learner's progress from a notebook's cells, in the form in which they are saved. The
-// kernel records each verdict in its output's metadata, together with the code that earned it.
+// Works out a learner's progress from a notebook's cells. It goes by their code and ignores their ids.
+import { callIn, defines, isStub, withoutComments } from './code.mjs';
+import { codeOf, isCurrent, isOldPass, joined, nameOf, verdictsIn } from './verdicts.mjs';
+/** @import { SavedCell, Verdict } from './verdicts.mjs' */
 
 /**
- * @typedef {{ exercise: string, results: Record<string, string>, code: string[] }} Grade
- * @typedef {{ result?: string, code?: string[], grades?: Grade[] }} VerdictRecord
- * @typedef {{ data?: Record<string, unknown>, metadata?: { lease_lab?: VerdictRecord } }} SavedOutput
- * @typedef {{ id?: string, cell_type: string, source: string | string[], metadata?: { lease_lab?: { level?: { name: string } } }, outputs?: SavedOutput[] }} SavedCell
- * @typedef {{ passed: number, unchecked: number }} Progress `unchecked` counts the answers that have changed since their last verdict.
+ * @typedef {{ name: string, answer?: string }} Check Only an exercise's question has a name for its answer.
+ * @typedef {{ passed: number, failed: number, unchecked: number }} Progress `unchecked` counts the answers that have no verdict in their present form.
  */
-
-/** Release 1.0.0 saved only the words of a verdict. */
-const OLD_PASS = /^✓ (Right|Your design passes)\./;
-
-const CHECK_CALL = /\bcheck\(\s*.([\d.]+).\s*,\s*(\w+)\s*\)/;
-
-/** Jupyter saves a text either whole or as a list of lines. @param {unknown} text */
-const joined = (text) => [text].flat().join('');
-
-/** @param {SavedCell[]} cells */
-export function codeOf(cells) {
-  const code = cells.filter(({ cell_type }) => cell_type === 'code');
-  return code.map(({ source }) => joined(source).trim());
-}
 
 /** Returns the text of a notebook's first heading. @param {SavedCell[]} cells */
 export function titleOf(cells) {
@@ -29,132 +14,108 @@ export function titleOf(cells) {
   return /^# (.+)/m.exec(text.map(({ source }) => joined(source)).join('\n'))?.[1];
 }
 
-/** Returns whether a cell is a lesson's task or puzzle. @param {SavedCell} cell */
-export function isTask({ id, metadata }) {
-  return Boolean(id?.startsWith('ts-task-') || metadata?.lease_lab?.level);
-}
-
-/** Returns the question that an exercise's cell checks, such as `1.5`. @param {SavedCell} cell */
-function questionOf({ id = '' }) {
-  return /^ts-(?:await-)?check-(\d+-\d+)-/.exec(id)?.[1].replace('-', '.');
-}
-
-/** Returns the cells that count as progress, which leaves out "Going further". @param {SavedCell[]} cells */
-export function checksIn(cells) {
+/**
+ * Returns the checks that count as a notebook's progress. The manifest lists them, so that deleting
+ * or pasting a cell changes nothing. If it doesn't, as before release 1.2.0, the cells decide.
+ *
+ * @param {{ kind: string, tasks?: string[], answers?: Record<string, string> }} entry
+ * @param {SavedCell[]} cells @returns {Check[]}
+ */
+export function checksOf({ kind, tasks, answers }, cells) {
+  if (tasks) return tasks.map((name) => ({ name }));
+  if (answers) return Object.entries(answers).map(([name, answer]) => ({ name, answer }));
   const further = cells.findIndex(({ source }) => /^## Going further/m.test(joined(source)));
-  const required = further < 0 ? cells : cells.slice(0, further);
-  return required.filter((cell) => isTask(cell) || questionOf(cell));
-}
-
-/**
- * Returns the code of the cell that defines a question's answer. Like the grade, it takes the last
- * definition. There is none if the check tries out a value directly, as in `check('1.5', 'AB')`.
- *
- * @param {SavedCell} check @param {SavedCell[]} cells
- */
-export function answerOf(check, cells) {
-  const [, question, name] = CHECK_CALL.exec(joined(check.source)) ?? [];
-  if (!name || question !== questionOf(check)) return undefined;
-  const definition = new RegExp(`\\b(const|let|var|class|function)\\s+${name}\\b`);
-  const topLevel = (/** @type {string} */ code) => code.replace(/^([ \t]|\/\/).*/gm, '');
-  return codeOf(cells).findLast((code) => definition.test(topLevel(code)));
-}
-
-/** @param {SavedOutput} output */
-export function isOldPass({ data, metadata }) {
-  return !metadata?.lease_lab && OLD_PASS.test(joined(data?.['text/plain']));
-}
-
-/**
- * Returns the record that a pass of release 1.0.0 lacks. We assume that the present code earned the
- * pass, unless that code is a stub.
- *
- * @param {SavedCell} check @param {SavedCell[]} cells @returns {VerdictRecord | undefined}
- */
-export function recordOfOldPass(check, cells) {
-  if (!check.outputs?.some(isOldPass)) return undefined;
-  const code = [...codeOf([check]), answerOf(check, cells) ?? []].flat();
-  return code.some(isStub) ? undefined : { result: 'passed', code };
-}
-
-/** @param {string} code */
-function isStub(code) {
-  return code.replace(/\/\/.*/g, '').includes('notAttempted()');
-}
-
-/**
- * Returns whether a verdict belongs to another task or puzzle, whose text was pasted into this cell.
- * A task's id and a level's name say what they call: `ts-task-repair` ends with a check such as
- * `checkStoresToRepair`, and the level `aws-dns` uses `puzzles.awsDns`.
- *
- * @param {SavedCell} task @param {string[]} judged the code that earned the verdict
- */
-function isPasted({ id = '', source, metadata }, judged) {
-  const own = metadata?.lease_lab?.level?.name ?? id.replace('ts-task-', '');
-  const checks = [...joined(source).matchAll(/^await (check[A-Z]\w*)\(/gm)].slice(-1);
-  const calls = checks.length > 0 ? checks : [...judged.join().matchAll(/\bpuzzles\.(\w+)\(/g)];
-  const names = calls.map(([, name]) => name.toLowerCase());
-  return names.length > 0 && !names.some((name) => name.endsWith(own.replaceAll('-', '')));
-}
-
-/**
- * Returns the record of a check's verdict, unless the code that earned it has been edited or deleted.
- *
- * @param {SavedCell} check @param {SavedCell[]} cells @returns {VerdictRecord | undefined}
- */
-export function verdictOf(check, cells) {
-  const present = codeOf(cells);
-  const recorded = check.outputs?.findLast(({ metadata }) => metadata?.lease_lab);
-  const record = recorded?.metadata?.lease_lab ?? recordOfOldPass(check, cells);
-  if (!record?.code?.every((code) => present.includes(code))) return undefined;
-  return isTask(check) && isPasted(check, record.code) ? undefined : record;
-}
-
-/** @param {SavedCell} check @param {SavedCell[]} cells */
-function resultOf(check, cells) {
-  const verdict = verdictOf(check, cells);
-  if (isTask(check)) return verdict?.result;
-  const answer = answerOf(check, cells);
-  if (answer === undefined) return 'unchecked';
-  if (verdict?.code?.includes(answer)) return verdict.result;
-  return isStub(answer) ? 'not attempted' : 'unchecked';
-}
-
-/**
- * Returns whether a check's pass and a grade, both from release 1.0.0, disagree. Neither of them says
- * which code it judged.
- *
- * @param {SavedCell} check @param {SavedCell[]} solution
- */
-function isDisputed(check, solution) {
-  if (!check.outputs?.some(isOldPass)) return false;
-  const { outputs = [] } = solution.find(({ id }) => id?.includes('await-grade')) ?? {};
-  const lines = outputs.flatMap(({ data }) => joined(data?.['text/plain']).split('\n'));
-  return lines.some((line) => line.includes(`${questionOf(check)} `) && !line.includes('✓'));
+  const calls = codeOf(further < 0 ? cells : cells.slice(0, further))
+    .flatMap((code) => callIn(code) ?? [])
+    .filter(({ argument }) => Boolean(argument) === (kind === 'exercise'));
+  return [
+    ...new Map(calls.map(({ name, argument }) => [name, { name, answer: argument }])).values(),
+  ];
 }
 
 /**
  * Returns a notebook's progress. If the exercise's solution holds a grade of exactly this code, the
  * grade decides, because the learner may have been graded without running the checks.
  *
- * @param {SavedCell[]} cells @param {SavedCell[]} [solution] @returns {Progress}
+ * @param {Check[]} checks @param {SavedCell[]} cells
+ * @param {{ solution?: SavedCell[], kept?: Verdict[] }} [sources] `kept` has the passes from `passed-answers`.
+ * @returns {Progress}
  */
-export function progressOf(cells, solution = []) {
-  /** @param {string[]} code */
-  const withoutEmptyCells = (code) => JSON.stringify(code.filter(Boolean));
-  const present = withoutEmptyCells(codeOf(cells));
+export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
+  const present = codeOf(cells);
+  const verdicts = verdictsIn(cells);
   const grade = solution
     .flatMap(({ outputs = [] }) => outputs)
     .flatMap(({ metadata }) => metadata?.lease_lab?.grades ?? [])
-    .find((each) => withoutEmptyCells(each.code) === present);
-  const results = grade
-    ? Object.values(grade.results)
-    : checksIn(cells).map((check) =>
-        isDisputed(check, solution) ? 'unchecked' : resultOf(check, cells),
-      );
+    .find(({ code }) => withoutNotes(code) === withoutNotes(present));
+
+  const results = checks.map((check) => {
+    if (grade) return grade.results[check.name];
+    if (isDisputed(check, cells, solution)) return 'unchecked';
+    const isOwn = (/** @type {Verdict} */ verdict) => nameOf(verdict) === check.name;
+    const counts = (/** @type {Verdict} */ verdict) =>
+      isOwn(verdict) && isCurrent(verdict, present) && wouldBeGraded(verdict, check, present);
+    const current = verdicts.filter(counts).map(({ result }) => result);
+    if (current.length > 0) return current.includes('passed') ? 'passed' : 'failed';
+    if (kept.some(counts)) return 'passed'; // The learner has cleared the outputs.
+    // Only an outdated verdict shows that a puzzle was attempted, because a puzzle has no stub.
+    const wasJudged = !check.answer && verdicts.some(isOwn);
+    return wasJudged || isAnswered(check, present) ? 'unchecked' : 'not attempted';
+  });
   /** @param {string} wanted */
   const count = (wanted) => results.filter((result) => result === wanted).length;
-  return { passed: count('passed'), unchecked: count('unchecked') };
+  return { passed: count('passed'), failed: count('failed'), unchecked: count('unchecked') };
+}
+
+/** Leaves out the cells that are empty or have only comments. @param {string[]} code */
+function withoutNotes(code) {
+  return JSON.stringify(code.filter((each) => withoutComments(each).trim()));
+}
+
+/**
+ * Returns whether a verdict is about the answer that a grade would use. That is the answer's last
+ * definition or, while that is a stub, the last value that is passed directly to the check.
+ *
+ * @param {Verdict} verdict @param {Check} check @param {string[]} present
+ */
+function wouldBeGraded({ code }, { name, answer }, present) {
+  if (!answer) return true;
+  const definition = present.findLast((each) => defines(each, answer));
+  if (callIn(...code)?.argument === answer) return code.includes(definition ?? '');
+  const isBlank = !definition || isStub(definition);
+  return (
+    isBlank && code.includes(present.findLast((each) => checksOther(each, name, answer)) ?? '')
+  );
+}
+
+/** Returns whether a cell checks a question with something other than its answer's variable. @param {string} code @param {string} name @param {string} answer */
+function checksOther(code, name, answer) {
+  const call = callIn(code);
+  return call?.name === name && call.argument !== answer;
+}
+
+/** Returns whether the stub of a question or a task has been replaced. @param {Check} check @param {string[]} present */
+function isAnswered({ name, answer }, present) {
+  if (!answer) {
+    const isTask = name.startsWith('check');
+    return isTask && present.some((code) => callIn(code)?.name === name && !isStub(code));
+  }
+  const definition = present.findLast((code) => defines(code, answer));
+  return !isStub(definition ?? '') || present.some((code) => checksOther(code, name, answer));
+}
+
+/**
+ * Returns whether a check's pass and a grade, both from release 1.0.0, disagree. Neither of them says
+ * which code it judged.
+ *
+ * @param {Check} check @param {SavedCell[]} cells @param {SavedCell[]} solution
+ */
+function isDisputed({ name }, cells, solution) {
+  const old = cells.filter(({ outputs }) => outputs?.some(isOldPass));
+  if (!codeOf(old).some((code) => callIn(code)?.name === name)) return false;
+  const { outputs = [] } = solution.find(({ id }) => id?.includes('await-grade')) ?? {};
+  const lines = outputs.flatMap(({ data }) => joined(data?.['text/plain']).split('\n'));
+  return lines.some((line) => line.includes(`${name} `) && !line.includes('✓'));
 }
 
 /**
@@ -163,11 +124,12 @@ export function progressOf(cells, solution = []) {
  *
  * @param {Progress} progress @param {number} total @param {'task' | 'question'} unit
  */
-export function describeProgress({ passed, unchecked }, total, unit) {
+export function describeProgress({ passed, failed, unchecked }, total, unit) {
   /** @param {number} count @param {string} noun */
   const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
   const parts = [
     passed > 0 && `${passed >= total ? '✓ ' : ''}${passed} of ${counted(total, unit)} passed`,
+    failed > 0 && `${counted(failed, 'answer')} not right yet`,
     unchecked > 0 && `${counted(unchecked, 'answer')} not checked yet`,
   ];
   return parts.filter(Boolean).join(', ') || counted(total, unit);

@@ -1,19 +1,19 @@
 // Keeps an open notebook in step with its file.
-import { isBusy, panelsIn } from './notebooks.mjs';
+import { isBusy, isOurs, panelsIn } from './notebooks.mjs';
 /** @import { App, Panel } from './api.js' */
 
 /**
  * Another window, `npm run reset` or `npm run update` may have changed a notebook that is open here.
- * Saving the old version would offer to overwrite the new one, so we reload it when the learner returns.
+ * Editing the old version would lead to a conflict, so we reload it when the learner returns.
  *
- * @param {App} app @param {string[]} files the course's notebooks
+ * @param {App} app
  */
-export function reloadChangedNotebooks({ shell, serviceManager }, files) {
+export function reloadChangedNotebooks({ shell, serviceManager }) {
   /** @param {Panel} panel */
   const reload = async (panel) => {
     const { context } = panel;
     const known = context.contentsModel?.hash;
-    if (!known || !files.includes(context.path)) return;
+    if (!known || !isOurs(context)) return;
     const { hash } = await serviceManager.contents.get(context.path, {
       content: false,
       hash: true,

@@ -1,6 +1,6 @@
-// Tells the kernel about the whole notebook.
+// Tells the kernel about the whole notebook, and the notebook about the cells that the kernel ran.
 import { forEachNotebook, isOurs } from './notebooks.mjs';
-/** @import { App } from './api.js' */
+/** @import { App, Model } from './api.js' */
 
 /**
  * JupyterLab sends a kernel only the cell that is run. We add the present code of every cell to the
@@ -17,16 +17,35 @@ export function sendCodeOfAllCells({ shell }) {
       const { requestExecute } = Object.getPrototypeOf(kernel);
       kernel.requestExecute = (content, disposeOnDone, metadata) => {
         if (!isOurs(context)) return requestExecute.call(kernel, content, disposeOnDone, metadata);
+        const cells = [...model.cells];
         const codeOfCells = Object.fromEntries(
-          [...model.cells].map(({ id, type, sharedModel }) => [
+          cells.map(({ id, type, sharedModel }) => [
             id,
             type === 'code' ? sharedModel.getSource() : '',
           ]),
         );
-        return requestExecute.call(kernel, content, disposeOnDone, { ...metadata, codeOfCells });
+        const extended = { ...metadata, codeOfCells, cellIds: cells.map(({ id }) => id) };
+        /** @type {ReturnType<typeof kernel.requestExecute>} */
+        const request = requestExecute.call(kernel, content, disposeOnDone, extended);
+        request.done.then(({ content: reply }) => markAsRun(model, reply.ranFirst)).catch(() => {}); // JupyterLab reports a request that was cancelled.
+        return request;
       };
     };
     sessionContext.kernelChanged.connect(extendRequests);
     extendRequests();
   });
+}
+
+/**
+ * Removes the "edited" banner from the cells that the kernel ran on another cell's behalf. Their
+ * outputs go too, because those came from the code before the edit.
+ *
+ * @param {Model} model @param {Record<string, string>} [ran] the code that ran, by the cell's id
+ */
+function markAsRun(model, ran = {}) {
+  for (const cell of model.cells) {
+    if (!cell.isDirty || ran[cell.id] !== cell.sharedModel.getSource()) continue;
+    cell.outputs?.clear();
+    cell.isDirty = false;
+  }
 }

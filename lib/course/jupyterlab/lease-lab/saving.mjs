@@ -1,35 +1,94 @@
-// Saves a notebook whenever something else may need its file, and without losing an edit.
-import { forEachNotebook, forEachPanel, isOurs } from './notebooks.mjs';
-/** @import { App, Context, Packages } from './api.js' */
+// Saves a notebook soon after each edit, and never because it was merely read.
+import { forEachContext, isOurs } from './notebooks.mjs';
+import { throttled } from './timing.mjs';
+/** @import { App, Context, Model } from './api.js' */
+
+/** The longest time for which an edit waits to be saved, even if the learner keeps typing. */
+const SAVE_DELAY_MS = 1_000;
+
+/** JupyterLab changes these fields when the reader opens a fold, or when a kernel starts. */
+const INCIDENTAL_FIELDS = new Set([
+  'collapsed',
+  'display_name',
+  'jp-MarkdownHeadingCollapsed',
+  'jupyter',
+  'language_info',
+  'scrolled',
+  'trusted',
+]);
+const CHART = 'application/vnd.vegalite.v5+json';
+
+/** Returns a notebook's text without the parts that change while it is read. @param {Model} model */
+function workIn(model) {
+  return JSON.stringify(model.toJSON(), function (key, value) {
+    // JupyterLab adds a PNG to each chart that it draws.
+    const isIncidental = INCIDENTAL_FIELDS.has(key) || (key === 'image/png' && CHART in this);
+    return isIncidental ? undefined : value;
+  });
+}
+
+/**
+ * A notebook counts as unsaved exactly while its work differs from what was last loaded or saved.
+ * JupyterLab's own mark is also set by reading, and it misses an edit that is made during a save.
+ *
+ * @param {App} app
+ */
+export function saveChanges(app) {
+  forEachContext(app.docRegistry, (context) => {
+    const { model } = context;
+    let saved = workIn(model);
+    /** Repeating a failed save every second would also repeat its dialog. */
+    let hasFailed = false;
+    const saveSoon = throttled(SAVE_DELAY_MS, () => hasFailed || autosave(app, context));
+    const compare = () => {
+      if (context.isDisposed) return;
+      model.dirty = workIn(model) !== saved;
+      if (model.dirty) saveSoon();
+    };
+    // JupyterLab's own signals stay silent when an output is unfolded, but the document reports it.
+    model.sharedModel.ydoc.on('update', throttled(0, compare));
+    /** @param {string} work */
+    const markSaved = (work) => {
+      [saved, hasFailed] = [work, false];
+      compare();
+    };
+
+    const [revert, save] = [context.revert.bind(context), context.save.bind(context)];
+    context.revert = async () => {
+      await revert();
+      if (!context.isDisposed) markSaved(workIn(model));
+    };
+    context.save = inTurn(async () => {
+      if (context.isDisposed) return;
+      const sent = workIn(model);
+      await save().catch((error) => {
+        hasFailed = error.name !== CANCELLED;
+        throw error;
+      });
+      markSaved(sent);
+    });
+  });
+}
+
+/** JupyterLab shows no dialog for a save that fails with an error of this name. */
+export const CANCELLED = 'ModalCancelError';
 
 /**
  * If two saves overlap, JupyterLab takes the first for a change by another program. Autosave and
  * Ctrl+S don't wait for a save that is under way, so we make every save wait for the previous one.
  *
- * @param {App} app
+ * @param {() => Promise<void>} save
  */
-export function saveInTurn({ docRegistry }) {
-  forEachPanel(docRegistry, (_, context) => {
-    if (Object.hasOwn(context, 'save')) return; // Another view of this notebook is already open.
-    const { model } = context;
-    const saveNow = context.save.bind(context);
-    const save = async () => {
-      if (context.isDisposed) return;
-      const sent = model.toString();
-      await saveNow();
-      // JupyterLab marks the notebook as saved even if it was edited in the meantime.
-      if (!context.isDisposed && model.toString() !== sent) model.dirty = true;
-    };
-    let queue = Promise.resolve();
-    context.save = () => {
-      // A failure also cancels the waiting saves, which would only repeat its dialog.
-      const turn = (queue = queue.then(save));
-      turn.catch(() => {
-        if (queue === turn) queue = Promise.resolve();
-      });
-      return turn;
-    };
-  });
+function inTurn(save) {
+  let queue = Promise.resolve();
+  return () => {
+    // A failure also cancels the waiting saves, which would only repeat its dialog.
+    const turn = (queue = queue.then(save));
+    turn.catch(() => {
+      if (queue === turn) queue = Promise.resolve();
+    });
+    return turn;
+  };
 }
 
 /**
@@ -40,7 +99,7 @@ export function saveInTurn({ docRegistry }) {
  * @param {App} app
  */
 export function cancelSavesOnClose({ docRegistry }) {
-  forEachPanel(docRegistry, (_, context) => {
+  forEachContext(docRegistry, (context) => {
     // `save` opens the dialog itself, so only this private method can catch the error in time.
     const checkAndWrite = context._maybeSave?.bind(context);
     if (!checkAndWrite) return;
@@ -59,6 +118,7 @@ export function cancelSavesOnClose({ docRegistry }) {
  */
 export async function autosave({ commands }, context) {
   if (context.isDisposed || !context.model.dirty || !isOurs(context)) return 'skipped';
+  if (context.contentsModel?.writable === false) return 'skipped';
   if (!commands.isToggled('docmanager:toggle-autosave')) return 'skipped';
   return context.save().then(
     () => 'saved',
@@ -67,33 +127,18 @@ export async function autosave({ commands }, context) {
 }
 
 /**
- * A grade reads the saved exercise. A short autosave interval would leave a gap, so we save a
- * notebook when the reader leaves its tab or the window.
+ * A grade reads the saved exercise, so we save a notebook without delay when the reader leaves its
+ * tab or the window.
  *
  * @param {App} app
  */
 export function saveOnLeaving(app) {
-  const { shell } = app;
-  forEachNotebook(shell, (context) => {
-    let isCurrent = true;
-    shell.currentChanged.connect(() => {
-      if (isCurrent) void autosave(app, context);
-      isCurrent = shell.currentWidget?.context === context;
-    });
-    window.addEventListener('blur', () => isCurrent && autosave(app, context));
+  /** @type {Context | undefined} */
+  let current;
+  const save = () => void (current && autosave(app, current));
+  app.shell.currentChanged.connect(() => {
+    save();
+    current = app.shell.currentWidget?.context;
   });
-}
-
-/**
- * The Course panel counts only saved passes, so we save a notebook as soon as a cell has given a
- * verdict or a grade.
- *
- * @param {App} app @param {Packages} packages
- */
-export function saveVerdicts(app, { NotebookActions }) {
-  NotebookActions.executed.connect((_, { notebook, cell }) => {
-    const context = notebook.parent?.context;
-    const hasVerdict = cell.model?.outputs?.toJSON().some(({ metadata }) => metadata?.lease_lab);
-    if (context && hasVerdict) void autosave(app, context);
-  });
+  window.addEventListener('blur', save);
 }

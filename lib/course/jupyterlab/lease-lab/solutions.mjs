@@ -1,11 +1,6 @@
 // Keeps a solution's answers folded, and tells its tab from the exercise's.
-import { forEachPanel, isOurs } from './notebooks.mjs';
-/** @import { App, Context } from './api.js' */
-
-/** @param {Context | undefined} context */
-function isSolution(context) {
-  return isOurs(context) && /(^|\/)solutions\//.test(context?.path ?? '');
-}
+import { forEachPanel, isSolution } from './notebooks.mjs';
+/** @import { App } from './api.js' */
 
 /**
  * "Run and advance" selects the next cell even if it is folded, which unfolds it. On a folded

@@ -117,6 +117,7 @@ export class JupyterLabPage {
     await this.page.evaluate(async (id) => {
       const { content } = window.jupyterapp.shell.currentWidget;
       const index = content.widgets.findIndex(({ model }: any) => model.id === id);
+      window.dispatchEvent(new Event('wheel')); // The extension yields only to the learner's own scrolling.
       await content.scrollToItem(index, 'start');
     }, cellId);
   }

@@ -18,8 +18,11 @@ export class JupyterLab extends JupyterLabPage {
   /** The address that `npm start` prints. */
   private address = '';
 
-  /** @param path is added to the address. By default, it names a directory, so that no notebook opens. */
-  async start(path = '/tree/data'): Promise<void> {
+  /**
+   * @param path is added to the address. By default, it names a directory, so that no notebook opens.
+   * @param viewport by default, it is so high that JupyterLab draws all cells of a notebook
+   */
+  async start(path = '/tree/data', viewport = { width: 1280, height: 14_000 }): Promise<void> {
     copyShippedCourse(this.folder);
     writeShipped(this.folder);
     for (const part of ['node_modules', 'lib/dist'])
@@ -27,8 +30,7 @@ export class JupyterLab extends JupyterLabPage {
     execFileSync(process.execPath, ['lib/dist/course/commands/site.js', '--game']);
     this.address = await this.startServer();
     this.browser = await launchBrowser();
-    // So high that JupyterLab draws all cells of a notebook.
-    const context = await this.browser.newContext({ viewport: { width: 1280, height: 14_000 } });
+    const context = await this.browser.newContext({ viewport });
     this.attach(await context.newPage());
     await this.visit(this, path);
   }

@@ -170,7 +170,7 @@ test("the tests' git trusts the repositories that the user trusts, and has no ot
   });
   const inTest = (line: string) => {
     const program = `new (require(process.argv[1]).Directory)('.').sh(process.argv[2])`;
-    return root.attempt('node', '-e', program, require.resolve('./scratch'), line).stderr;
+    return root.attempt('node', '-e', program, require.resolve('../../test/scratch'), line).stderr;
   };
   assert.match(inTest('git clone -q theirs mine'), /dubious ownership/);
   root.sh("git config --global safe.directory '*'");

@@ -1,0 +1,57 @@
+// Recognises checks and answers in a cell's code. It uses regular expressions, because the browser
+// has no parser for TypeScript, and because a cell may be half-typed.
+
+/**
+ * @typedef {object} Call
+ * @property {string} name a question's id such as `1.5`, a task's check such as `checkToken`, or a puzzle such as `awsDns`
+ * @property {string} [argument] the variable that is passed to a question's check, unless that check is given a value directly
+ */
+
+const STRING_OR_COMMENT = /'(?:\\.|[^'\n])*'|"(?:\\.|[^"\n])*"|`[^`]*`|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+
+const QUESTION =
+  /\bcheck\(\s*['"`](\d+\.\d+)['"`]\s*,\s*(?:([\w$]+)\s*(?:[,)!]|as\b|satisfies\b))?/;
+const TASK = /\bawait\s+(?:\w+\.)?(check[A-Z]\w*)\(/;
+const PUZZLE = /\bpuzzles\.(\w+)\(/;
+const CALL = new RegExp([QUESTION, TASK, PUZZLE].map(({ source }) => source).join('|'), 'g');
+
+/** @param {string} code */
+export function withoutComments(code) {
+  return code.replace(STRING_OR_COMMENT, (text) => (text.startsWith('/') ? '' : text));
+}
+
+/** @param {string} code */
+export function isStub(code) {
+  return withoutComments(code).includes('notAttempted()');
+}
+
+/**
+ * Returns the last check in the first of these cells that has one, because a cell displays its last value.
+ *
+ * @param {string[]} cells @returns {Call | undefined}
+ */
+export function callIn(...cells) {
+  for (const code of cells) {
+    const call = [...withoutComments(code).matchAll(CALL)].at(-1);
+    if (call) return { name: call[1] ?? call[3] ?? call[4], argument: call[2] };
+  }
+  return undefined;
+}
+
+/** Matches the list of names in an import, or in a declaration such as `const { a, b: c } =`. */
+const BINDINGS = /\bimport\b([\w$\s,{}*]+)\bfrom\b|\b(?:const|let|var)\s*([{[][^=;]*)=/g;
+const INNERMOST_BRACKETS = /[{([][^{}()[\]]*[})\]]/g;
+
+/** Returns whether a cell declares or imports a name at its top level. @param {string} code @param {string} name */
+export function defines(code, name) {
+  let text = code.replace(STRING_OR_COMMENT, ' ').replace(BINDINGS, (_, imported, pattern) => {
+    // In `a as b` and `a: b`, only b is defined.
+    const names = String(imported ?? pattern).replace(/[\w$]+\s*(:|\bas\b)/g, '');
+    return (names.match(/[\w$]+/g) ?? []).map((each) => `const ${each};`).join('');
+  });
+  for (let before = ''; text !== before;) {
+    [before, text] = [text, text.replace(INNERMOST_BRACKETS, ' ')];
+  }
+  const declaration = `\\b(?:(?:const|let|var|class)\\s+|function[\\s*]+)${name}(?![\\w$])`;
+  return new RegExp(`${declaration}|,\\s*${name}\\s*[=:]`).test(text);
+}

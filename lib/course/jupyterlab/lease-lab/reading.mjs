@@ -1,0 +1,133 @@
+// Notes how far the learner has read each notebook, and reopens it there.
+import { afterEachLoad, isOurs, withoutAddedCells } from './notebooks.mjs';
+import { syncPlaces } from './places.mjs';
+import { hold, isHeld, viewOf } from './scrolling.mjs';
+import { throttled } from './timing.mjs';
+/** @import { App, Cell, Context, Panel } from './api.js' */
+/** @import { Position } from './places.mjs' */
+
+const NOTE_DELAY_MS = 300;
+
+/** @param {App} app */
+export function keepPositions(app) {
+  // A link passes its anchor to a new tab at once, so waiting for the notebook to load would be too late.
+  app.docRegistry.addWidgetExtension('Notebook', {
+    createNew: (panel, context) => keepPosition(app, panel, context),
+  });
+}
+
+/** @param {App} app @param {Panel} panel @param {Context} context */
+function keepPosition(app, panel, context) {
+  /** @type {Position | undefined} */
+  let position;
+  /** The anchor or position to go to, as soon as the tab has loaded and is visible. @type {string | Position | undefined} */
+  let destination;
+  let isLoaded = false;
+  let isRestoring = false;
+  const goThere = () => {
+    if (!destination || !isLoaded || !panel.isVisible) return;
+    if (typeof destination === 'string') showAnchor(panel, destination);
+    else showPosition(panel, destination);
+    isRestoring = typeof destination !== 'string';
+    destination = undefined;
+  };
+  // A tab may be restored in the background, where it has no size yet.
+  new ResizeObserver(goThere).observe(panel.content.outerNode);
+  const setFragment = panel.setFragment.bind(panel);
+  panel.setFragment = (anchor) => {
+    setFragment(anchor);
+    destination = anchor || destination;
+    goThere();
+  };
+
+  let isRead = false;
+  const store = throttled(NOTE_DELAY_MS, () =>
+    syncPlaces(app, ({ positions, read = [] }) => ({
+      positions: { ...positions, [context.path]: position },
+      read: isRead ? [...new Set([...read, context.path])] : read,
+    })),
+  );
+  const note = () => {
+    // The positions through which a tab passes while it is drawn mustn't replace the saved one.
+    isRestoring &&= isHeld(panel);
+    if (!isLoaded || destination || isRestoring || !panel.isVisible) return;
+    position = positionOf(panel) ?? position;
+    isRead ||= showsEnd(panel);
+    store();
+  };
+  for (const type of ['scroll', 'keyup', 'pointerup']) {
+    panel.content.node.addEventListener(type, note, { capture: true });
+  }
+
+  void context.ready.then(async () => {
+    if (!isOurs(context)) return;
+    position = (await syncPlaces(app)).positions?.[context.path];
+    isLoaded = true;
+    afterEachLoad(panel, () => {
+      destination ??= position;
+      goThere();
+    });
+  });
+}
+
+/** @param {Cell} cell */
+const boxOf = ({ node }) => node.getBoundingClientRect();
+
+/** @param {Panel} panel @returns {Position | undefined} */
+function positionOf(panel) {
+  const { widgets, activeCellIndex } = panel.content;
+  const view = viewOf(panel);
+  const isOnScreen = (/** @type {Cell} */ cell) =>
+    boxOf(cell).bottom > view.top && boxOf(cell).top < view.bottom;
+  const index = widgets.findIndex(isOnScreen);
+  if (index < 0) return undefined;
+  const selected = isOnScreen(widgets[activeCellIndex]) ? activeCellIndex : index;
+  const offset = Math.round(view.top - boxOf(widgets[index]).top);
+  return { cell: widgets[index].model.id, index, offset, selected };
+}
+
+/** @param {Panel} panel @param {Position} position */
+function showPosition(panel, { cell: id, index, offset, selected }) {
+  const { content } = panel;
+  const found = content.widgets.findIndex(({ model }) => model.id === id);
+  const now = found < 0 ? index : found;
+  // Selecting a cell in a folded section would unfold a solution's answer, so its heading stands in.
+  const shownAt = (/** @type {number} */ wanted) =>
+    content.widgets.findLastIndex(({ isHidden }, each) => each <= wanted && !isHidden);
+  content.activeCellIndex = shownAt(now + selected - index);
+  const cell = content.widgets[shownAt(now)];
+  if (!cell) return;
+  // JupyterLab attaches the cells one by one, and this makes it hurry.
+  content.scrollToItem(shownAt(now), 'start').catch(() => {});
+  hold(panel, () => {
+    const { top, height } = boxOf(cell);
+    return height > 0 ? top + Math.min(offset, height) - viewOf(panel).top : undefined;
+  });
+}
+
+/** JupyterLab ignores an anchor whose cell it hasn't drawn yet, so we wait for it. @param {Panel} panel @param {string} anchor */
+function showAnchor(panel, anchor) {
+  const { content } = panel;
+  const id = CSS.escape(decodeURIComponent(anchor.slice(1)));
+  hold(panel, () => {
+    const target = content.node.querySelector(`[id="${id}"], [data-jupyter-id="${id}"]`);
+    if (!target?.getClientRects().length) return undefined;
+    const index = content.widgets.findIndex(({ node }) => node.contains(target));
+    if (content.activeCellIndex !== index) content.activeCellIndex = index;
+    return target.getBoundingClientRect().top - viewOf(panel).top;
+  });
+}
+
+/** Returns whether the screen has reached the end of a notebook, or the start of "Going further". @param {Panel} panel */
+function showsEnd(panel) {
+  const { node, widgets } = panel.content;
+  const view = viewOf(panel);
+  const further = [...node.querySelectorAll('.jp-RenderedMarkdown > h2')]
+    .find(({ textContent }) => textContent?.startsWith('Going further'))
+    ?.getBoundingClientRect();
+  if (further && further.bottom > view.top && further.top < view.bottom) return true;
+  const last = withoutAddedCells(widgets.map(({ model }) => model)).at(-1) ?? widgets.at(-1)?.model;
+  const text = widgets.find(({ model }) => model === last)?.node;
+  const end = text?.querySelector('.jp-RenderedMarkdown > :last-child')?.getBoundingClientRect();
+  return end !== undefined && end.height > 0 && end.bottom < view.bottom;
+}

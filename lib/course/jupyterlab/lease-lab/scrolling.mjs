@@ -1,0 +1,56 @@
+// Scrolls a notebook on the learner's behalf, but never against their own scrolling or typing.
+/** @import { Panel } from './api.js' */
+
+/** Text, pictures and charts are drawn one after another, so a layout is trusted only after this long. */
+const SETTLE_MS = 2_000;
+const MODIFIERS = ['Shift', 'Control', 'Alt', 'Meta'];
+
+let actionCount = 0;
+for (const type of ['keydown', 'pointerdown', 'wheel']) {
+  const count = (/** @type {Event} */ event) => {
+    if (!MODIFIERS.includes(Object(event).key)) actionCount += 1;
+  };
+  window.addEventListener(type, count, { capture: true, passive: true });
+}
+
+/** Returns how many times the learner has pressed a key, clicked or turned the wheel. */
+export const countActions = () => actionCount;
+
+/** The token of the one adjustment that may scroll each tab. @type {WeakMap<Panel, object>} */
+const holders = new WeakMap();
+
+/** Returns the part of the screen in which a tab shows its cells. @param {Panel} panel */
+export const viewOf = ({ content }) => content.outerNode.getBoundingClientRect();
+
+/** @param {Panel} panel */
+export const isHeld = (panel) => holders.has(panel);
+
+/** @param {Panel} panel */
+export const release = (panel) => void holders.delete(panel);
+
+/**
+ * Corrects a tab's position in every frame, until its layout has settled or the learner acts.
+ *
+ * @param {Panel} panel
+ * @param {() => number | undefined} distance returns how many pixels to scroll down, if that is known yet
+ * @param {() => boolean} [isWaiting] returns whether more content is expected
+ */
+export function hold(panel, distance, isWaiting = () => false) {
+  const { outerNode } = panel.content;
+  const token = {};
+  holders.set(panel, token);
+  const actions = countActions();
+  let [height, changedAtMs] = [0, 0];
+  const adjust = (/** @type {number} */ nowMs) => {
+    if (holders.get(panel) !== token) return;
+    if (outerNode.scrollHeight !== height || isWaiting()) {
+      [height, changedAtMs] = [outerNode.scrollHeight, nowMs];
+    }
+    const hasEnded = countActions() !== actions || nowMs - changedAtMs > SETTLE_MS;
+    if (hasEnded || panel.isDisposed || !panel.isVisible) return release(panel);
+    const pixels = distance() ?? 0;
+    if (Math.abs(pixels) >= 1) outerNode.scrollTop += pixels;
+    requestAnimationFrame(adjust);
+  };
+  requestAnimationFrame(adjust);
+}

@@ -1,0 +1,246 @@
+// The loop that a learner repeats: type, press Shift+Enter, read the verdict, and come back later. It
+// uses real keys on a laptop's screen. The tests build on each other.
+import assert from 'node:assert/strict';
+import { after, before, describe, test } from 'node:test';
+import { manifest } from '../../../manifest';
+import { needsBrowser } from '../../../test/needs';
+import { Directory, textOf } from '../../test/scratch';
+import { JupyterLab } from './jupyterlab';
+import { LAPTOP, Learner } from './learner';
+
+const fileOf = (number: string) => manifest.find((entry) => entry.number === number)!.file;
+const EXERCISE = fileOf('1');
+const [ANSWER, CHECK] = ['ts-answer', 'ts-check-1-5-myordering'];
+const RIGHT = "const myOrdering = 'APABBAB';";
+
+describe("the learner's loop", needsBrowser, () => {
+  const lab = new JupyterLab();
+  const learner = new Learner(lab);
+  const course = new Directory(lab.folder);
+  const heading = (name: string) => learner.notebook.locator('h2', { hasText: name });
+  const untilRow = (number: string, text: RegExp) =>
+    learner.until(`row ${number} matches ${text}`, async () =>
+      text.test(await learner.row(fileOf(number)).innerText()),
+    );
+  const untilOnDisk = (file: () => string | undefined, text: string) =>
+    learner.until(`${text} is saved`, () => {
+      const path = file();
+      return path !== undefined && course.has(path) && course.read(path).includes(text);
+    });
+
+  before(async () => {
+    await lab.start('', LAPTOP);
+    await lab.untilAt(fileOf('00'));
+  });
+  after(() => lab.stop());
+
+  describe('reading', () => {
+    test('the panel marks the two-hour path, what has been read, and what comes next', async () => {
+      await untilRow('00', /^00 ★[^]*Next$/);
+      assert.doesNotMatch(await learner.row(fileOf('05')).innerText(), /★|Next/);
+      await learner.scrollTo(heading('A shorter pause'));
+      assert.doesNotMatch(await learner.row(fileOf('00')).innerText(), /Read/);
+      await learner.scrollTo(learner.notebook.getByText('what your lock is for'));
+      await untilRow('00', /✓ Read$/);
+      await untilRow('01', /Next$/);
+    });
+
+    test('charts, folds and a starting kernel change no file', async () => {
+      await learner.open(fileOf('02'));
+      const fold = learner.notebook.locator('.jp-OutputPlaceholder .jp-Placeholder-content');
+      await learner.scrollTo(fold.first());
+      await fold.first().click();
+      await learner.scrollTo(learner.notebook.locator('.jp-RenderedVegaCommon5 svg').first());
+      await learner.open(fileOf('00'));
+      await learner.open(fileOf('02'));
+      await learner.closeTab();
+      assert.equal(course.sh('git status --porcelain notebooks'), '');
+    });
+
+    test('a notebook reopens at the same line, also on another port', async () => {
+      const text = () => heading('Rejecting the stale write');
+      const isBack = async () => Math.abs((await learner.topOf(text())) - 200) < 10;
+      await learner.open(fileOf('00'));
+      await learner.scrollTo(text(), 200);
+      await learner.closeTab();
+      await learner.open(fileOf('00'));
+      await learner.until('the tab reopens at the heading', isBack);
+      await lab.restart();
+      await lab.untilAt(fileOf('00'));
+      await learner.until('the next start is at the heading', isBack);
+      await untilRow('00', /✓ Read$/);
+    });
+
+    test("a link's anchor takes precedence over the saved place", async () => {
+      const file = fileOf('00');
+      await learner.closeTab();
+      course.write({ 'link.md': `[The link](${file}#A-shorter-pause)` });
+      await lab.page.evaluate(
+        "jupyterapp.commands.execute('docmanager:open', { path: 'link.md' }).then(() => {})",
+      );
+      await lab.page.getByRole('link', { name: 'The link' }).click();
+      await lab.untilAt(file);
+      await learner.until('the anchor is shown', () => learner.sees(heading('A shorter pause')));
+      await learner.untilStill();
+      assert.ok(await learner.sees(heading('A shorter pause')));
+    });
+  });
+
+  describe('a result', () => {
+    test("begins on the screen, like lesson 00's first diagram", async () => {
+      await learner.open(fileOf('00'));
+      assert.ok(
+        await learner.sees(await learner.run('ts-import-accountstory-type-fencing-timelin')),
+      );
+    });
+
+    test("includes a puzzle's board", async () => {
+      await learner.open(fileOf('11'));
+      const result = await learner.run('ts-import-explore-type-world-from-lib-const');
+      assert.ok(await learner.sees(result.getByText('This design has a race.')));
+      assert.ok(await learner.sees(result.locator('iframe'), 400));
+      await lab.page.screenshot({ path: 'test-results/a puzzle on a laptop.png' });
+    });
+
+    test("doesn't move a learner who has scrolled on", async () => {
+      const cell = 'ts-change-the-nap-in-milliseconds-how-long';
+      await learner.open(fileOf('00'));
+      await learner.type(
+        cell,
+        "while (!require('fs').existsSync('go')) await new Promise((go) => setTimeout(go, 20)); nap(1, 'NONE')",
+      );
+      await learner.press('Shift+Enter');
+      await learner.untilStill();
+      const text = heading('What you will learn');
+      await learner.scrollTo(text);
+      const top = await learner.topOf(text);
+      course.write({ 'notebooks/go': '' });
+      await learner.untilRun(cell);
+      assert.ok(Math.abs((await learner.topOf(text)) - top) < 3);
+    });
+
+    test("isn't sought out after Run All", async () => {
+      await lab.page.getByRole('menuitem', { name: 'Run', exact: true }).click();
+      await lab.page.getByRole('menuitem', { name: 'Run All Cells', exact: true }).click();
+      const last = await learner.untilRun('ts-nap-15-000-reads-and-writes');
+      assert.equal(await learner.sees(last), false);
+      assert.ok(await learner.sees(heading('How the course works')));
+    });
+  });
+
+  describe('an answer', () => {
+    test('that is wrong gets its verdict on the screen, and counts as attempted', async () => {
+      await learner.open(EXERCISE);
+      await learner.type(ANSWER, "const myOrdering = 'AAPBBBA';");
+      await learner.press('Shift+Enter', 'Shift+Enter');
+      assert.ok(await learner.sees((await learner.untilRun(CHECK)).getByText('Not yet.')));
+      await untilRow('1', /1 answer not right yet$/);
+    });
+
+    test('is judged as it was edited, and loses its banner', async () => {
+      await learner.type(ANSWER, RIGHT);
+      assert.match(await (await learner.run(CHECK)).innerText(), /first ran 1 .*\s+✓ Right\./);
+      assert.equal(await learner.notebook.locator('.jp-Cell.jp-mod-dirty').count(), 0);
+    });
+
+    test('is on disk soon after it was typed', async () => {
+      const answer = "const scenario1 = { finalBalance: 150, refused: 'nothing' };";
+      await learner.type('ts-const-scenario1-ending', answer);
+      await untilOnDisk(() => EXERCISE, answer);
+    });
+
+    test('is judged below a scratch cell, which the notice mentions', async () => {
+      await learner.click('ts-const-scenario1-ending');
+      await learner.press('Escape', 'b', 'Enter');
+      await lab.page.keyboard.type('console.log(scenario1)');
+      const result = await learner.run('ts-check-1-1-scenario1');
+      assert.match(await result.innerText(), /skipped 1 cell .* `scenario1`.*\s+✓ Right\./);
+    });
+
+    test('counts if it is typed into a new cell together with its check', async () => {
+      await learner.click('ts-check-1-7-refutation');
+      await learner.press('Escape', 'b', 'Enter');
+      await lab.page.keyboard.type(
+        "const refutation = 'AAAPBBBBA'; await check('1.7', refutation)",
+      );
+      await learner.press('Shift+Enter');
+      await untilRow('1', /3 of 7 questions passed$/);
+    });
+
+    test('still counts, and is judged, after nbstripout has replaced the ids and outputs', async () => {
+      await untilOnDisk(() => EXERCISE, "const refutation = 'AAAPBBBBA'; await");
+      await learner.untilStill();
+      await learner.open(fileOf('00'));
+      await learner.open(EXERCISE);
+      await learner.closeTab();
+      const notebook = JSON.parse(course.read(EXERCISE));
+      const check = notebook.cells.findIndex(({ id }: any) => id === CHECK);
+      notebook.cells.forEach((cell: any, index: number) => {
+        cell.id = cell.id === ANSWER ? ANSWER : String(index);
+        if (cell.outputs) Object.assign(cell, { outputs: [], execution_count: null });
+      });
+      course.write({ [EXERCISE]: textOf(notebook) });
+      await lab.restart();
+      await learner.open(EXERCISE);
+      await untilRow('1', /3 of 7 questions passed$/);
+      assert.match(await (await learner.run(String(check))).innerText(), /✓ Right\./);
+    });
+
+    test('that passed can be recovered after its cell was deleted and its tab closed', async () => {
+      await learner.click(ANSWER);
+      await learner.press('Escape', 'd', 'd', 'ControlOrMeta+S');
+      await learner.until('the cell is gone', () => !course.read(EXERCISE).includes(`"${ANSWER}"`));
+      await learner.untilStill();
+      await learner.closeTab();
+      assert.ok(course.read('exercises/passed-answers/1.5.ts').startsWith(`${RIGHT}\n`));
+      await untilRow('1', /2 of 7 questions passed/);
+    });
+  });
+
+  describe('a file that changes under an edited tab', () => {
+    const file = fileOf('04');
+    const cell = 'ts-task-token';
+    const copy = () => course.keptIn('notebooks').sort().at(-1);
+    const banner = () => learner.notebook.getByRole('alert');
+
+    test('is not overwritten by typing on, and both versions are saved', async () => {
+      await learner.open(file);
+      await learner.click(cell);
+      course.edit(file, { [cell]: '// newer' });
+      await learner.type(cell, '// older');
+      await learner.until('the conflict is shown', () => banner().isVisible());
+      await learner.press('Enter', 'ControlOrMeta+S', 'Enter');
+      await lab.page.keyboard.type('// and more');
+      await untilOnDisk(copy, '// and more');
+      await lab.page.screenshot({ path: 'test-results/a conflict.png' });
+      assert.equal(course.cells(file)[cell], '// newer');
+    });
+
+    test('can be loaded, which leaves the tab saved and in place', async () => {
+      await banner().getByRole('button', { name: "Load the file's version" }).click();
+      const text = learner.notebook.getByText('// newer');
+      await learner.until('the cell is shown', () => learner.sees(text));
+      await learner.untilStill();
+      assert.equal(await banner().count(), 0);
+      assert.equal(await lab.page.locator('.lm-TabBar-tab.jp-mod-dirty').count(), 0);
+    });
+
+    test('can be replaced, which keeps it as the copy', async () => {
+      course.edit(file, { [cell]: '// newest' });
+      await learner.type(cell, '// mine');
+      await banner().getByRole('button', { name: "Keep this tab's version" }).click();
+      await untilOnDisk(() => file, '// mine');
+      assert.equal(course.cells(copy()!)[cell], '// newest');
+      await learner.type(cell, '// later');
+      await untilOnDisk(() => file, '// later');
+      assert.equal(await banner().count(), 0);
+    });
+  });
+
+  test('the row of a renamed notebook says what to do', async () => {
+    course.run('mv', fileOf('05'), 'notebooks/renamed.ipynb');
+    await learner.row(fileOf('05')).click();
+    const dialog = lab.page.locator('.jp-Dialog', { hasText: 'npm run reset -- 05' });
+    await learner.until('the advice is shown', () => dialog.isVisible());
+  });
+});
