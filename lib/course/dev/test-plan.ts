@@ -100,6 +100,7 @@ export const SLOWEST = [
   'test/lessons/edited.long',
   'site/test/exercises.long',
   'hub/test/images.long',
+  'jupyterlab/test/loop.long',
   'site/test/tasks.long',
   'test/surface/commands.long',
   'solutions/4-',

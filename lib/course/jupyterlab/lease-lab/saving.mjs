@@ -20,10 +20,13 @@ const CHART = 'application/vnd.vegalite.v5+json';
 
 /** Returns a notebook's text without the parts that change while it is read. @param {Model} model */
 function workIn(model) {
-  return JSON.stringify(model.toJSON(), function (key, value) {
-    // JupyterLab adds a PNG to each chart that it draws.
-    const isIncidental = INCIDENTAL_FIELDS.has(key) || (key === 'image/png' && CHART in this);
-    return isIncidental ? undefined : value;
+  return JSON.stringify(model.toJSON(), (_, value) => {
+    if (value?.constructor !== Object) return value;
+    // When JupyterLab draws a chart, it adds a PNG to the output, and reorders its fields.
+    const keys = Object.keys(value).filter(
+      (key) => !INCIDENTAL_FIELDS.has(key) && !(key === 'image/png' && CHART in value),
+    );
+    return Object.fromEntries(keys.sort().map((key) => [key, value[key]]));
   });
 }
 

@@ -6,12 +6,19 @@ const SETTLE_MS = 2_000;
 const MODIFIERS = ['Shift', 'Control', 'Alt', 'Meta'];
 
 let actionCount = 0;
-for (const type of ['keydown', 'pointerdown', 'wheel']) {
-  const count = (/** @type {Event} */ event) => {
-    if (!MODIFIERS.includes(Object(event).key)) actionCount += 1;
-  };
-  window.addEventListener(type, count, { capture: true, passive: true });
+
+/** @param {Event} event */
+function countAction(event) {
+  if (!MODIFIERS.includes(Object(event).key)) actionCount += 1;
 }
+
+/** Adding the same listener again has no effect. @param {Document | null} page */
+function listenTo(page) {
+  for (const type of ['keydown', 'pointerdown', 'wheel']) {
+    page?.defaultView?.addEventListener(type, countAction, { capture: true, passive: true });
+  }
+}
+listenTo(document);
 
 /** Returns how many times the learner has pressed a key, clicked or turned the wheel. */
 export const countActions = () => actionCount;
@@ -48,6 +55,8 @@ export function hold(panel, distance, isWaiting = () => false) {
     }
     const hasEnded = countActions() !== actions || nowMs - changedAtMs > SETTLE_MS;
     if (hasEnded || panel.isDisposed || !panel.isVisible) return release(panel);
+    // A game's frame keeps its events to itself, although its wheel events scroll the notebook.
+    for (const frame of outerNode.querySelectorAll('iframe')) listenTo(frame.contentDocument);
     const pixels = distance() ?? 0;
     if (Math.abs(pixels) >= 1) outerNode.scrollTop += pixels;
     requestAnimationFrame(adjust);

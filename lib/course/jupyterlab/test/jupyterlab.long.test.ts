@@ -49,17 +49,14 @@ test(
 
     await lab.type(answer, "const myOrdering: number = 'APABBAB';");
     await lab.run(answer);
-    assert.match(
-      await lab.run(check),
-      /^The cell that defines myOrdering has an error to fix first/,
-    );
+    assert.match(await lab.run(check), /it defines `myOrdering`[^]*TS2322/);
 
     await lab.type(answer, right);
     await lab.run(answer);
     // The check mustn't depend on a save, which may be slow or turned off.
     await lab.command('docmanager:toggle-autosave');
     await lab.type(answer, "const myOrdering = 'AB';");
-    assert.match(await lab.run(check), /^The cell that defines myOrdering has been edited/);
+    assert.match(await lab.run(check), /✗ Not yet\./);
     await lab.command('docmanager:toggle-autosave');
     await lab.screenshot('an answer that was edited but not run');
 

@@ -90,11 +90,12 @@ describe('progress in JupyterLab', needsBrowser, () => {
         : route.fallback(),
     );
     await lab.type('ts--2', "const refutation = 'AAAPBBBBA';");
+    await lab.page.locator('.jp-Dialog').getByRole('button').last().click();
+    await lab.page.locator('.jp-Dialog').waitFor({ state: 'detached' });
     for (const check of ['ts-check-1-5-myordering', 'ts-check-1-7-refutation']) {
       assert.match(await lab.run(check), /✓ Right\./);
-      await lab.page.locator('.jp-Dialog').getByRole('button').last().click();
-      await lab.page.locator('.jp-Dialog').waitFor({ state: 'detached' });
     }
+    assert.equal(await lab.page.locator('.jp-Dialog').count(), 0, 'The error is shown only once.');
     await untilStatus('1', '2 of 7 questions passed');
     await lab.page.unrouteAll();
     await lab.command('docmanager:save');
@@ -188,7 +189,7 @@ describe('progress in JupyterLab', needsBrowser, () => {
     }
 
     await lab.type('ts-task-token', '// edited');
-    await untilStatus('04', '1 task');
+    await untilStatus('04', '1 answer not checked yet');
     await lab.command('docmanager:save');
     await lab.close();
   });
@@ -197,7 +198,7 @@ describe('progress in JupyterLab', needsBrowser, () => {
     await lab.open(fileOf('11'));
     const second = await lab.openWindow();
     await untilStatus('11', '1 of 2 tasks passed', second);
-    await untilStatus('04', '1 task', second);
+    await untilStatus('04', '1 answer not checked yet', second);
     course.run(resolve('.venv/bin/python'), 'lib/course/reset.py', '11');
     for (const window of [second, lab]) {
       await returnTo(window);
@@ -225,6 +226,23 @@ describe('progress in JupyterLab', needsBrowser, () => {
     await returnTo(lab);
     await untilStatus('1', 'Exercise 1 · A <new> title');
     await untilStatus('1', '3 of 7 questions passed');
+  });
+
+  test("a notebook that is read while it is being saved isn't reported as missing", async () => {
+    await lab.page.evaluate(() => {
+      const { node } = [...window.jupyterapp.shell.widgets('left')][0];
+      const watch = () => (window.wasMissing ||= node.textContent.includes('missing'));
+      new window.MutationObserver(watch).observe(node, { childList: true, subtree: true });
+    });
+    const file = fileOf('06');
+    course.write({ [file]: course.read(file).replace('Testing all 560', 'Trying all 560') });
+    const halfWritten = { json: { content: '{ "cells": [' } };
+    await lab.page.route(`**/api/contents/${file}?*`, (route) => route.fulfill(halfWritten), {
+      times: 1,
+    });
+    await returnTo(lab);
+    await untilStatus('06', 'Trying all 560 orderings');
+    assert.equal(await lab.page.evaluate(() => window.wasMissing), false);
   });
 
   test("a deleted check doesn't shrink the total, and a damaged notebook keeps its row", async () => {

@@ -99,12 +99,12 @@ while (!existsSync('go')) await new Promise((next) => setTimeout(next, 20));
     await untilOpen(lab, lessons('00 01 02 04'));
     assert.notEqual(course.cells(lesson('00'))[cell], '// unsaved');
 
-    await lab.command('docmanager:toggle-autosave');
     await lab.page.route(`**/api/contents/${lesson('00')}?*`, (route) =>
       route.request().method() === 'PUT'
         ? route.fulfill({ status: 500, json: { message: 'No space left on device' } })
         : route.fallback(),
     );
+    await lab.command('docmanager:toggle-autosave');
     await lab.open(lesson('02'));
     await lab.page.locator('.jp-Dialog').getByText('No space left on device').waitFor();
     await lab.page.locator('.jp-Dialog').getByRole('button').last().click();
