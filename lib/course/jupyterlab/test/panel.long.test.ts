@@ -250,7 +250,7 @@ describe('progress in JupyterLab', needsBrowser, () => {
     notebook.cells = notebook.cells.filter(({ id }: any) => !id.startsWith('ts-check-1-1'));
     course.write({ [EXERCISE]: `\uFEFF${textOf(notebook)}`, [fileOf('05')]: '<<<<<<< HEAD' });
     await returnTo(lab);
-    await untilStatus('1', '2 of 7 questions passed');
+    await untilStatus('1', '2 of 7 questions passed, 1 answer not checked yet');
     await untilStatus('05', "The file is missing or can't be read.");
   });
 });
