@@ -1,4 +1,5 @@
 // Runs the earlier cells that a cell needs, and tells the learner about it.
+import truncate from 'lodash/truncate';
 import type { ProgressLine } from './display';
 import { type CellError, STOPPED } from './errors';
 
@@ -7,7 +8,7 @@ export interface Plan {
   /** The code to run first, in the notebook's order. */
   prerequisites: Prerequisite[];
   /** The learner's cells that don't run although they may change a needed value. A cell may be listed repeatedly. */
-  skipped: { cellId: string; mayChange: string }[];
+  skipped: { cellId: string; source: string; mayChange: string }[];
 }
 
 export interface Prerequisite {
@@ -53,11 +54,13 @@ export async function runEarlierCells(
 }
 
 function describeSkipped(skipped: Plan['skipped']): string {
-  const { size } = new Set(skipped.map(({ cellId }) => cellId));
+  const others = new Set(skipped.map(({ cellId }) => cellId)).size - 1;
   const names = new Set(skipped.map(({ mayChange }) => `\`${mayChange}\``));
   const values = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
-  const [cells, them] = size === 1 ? ['1 cell', 'it'] : [`${size} cells`, 'them'];
-  return `The kernel skipped ${cells} above that you added or edited, and that may change ${values}. If you need that change, run ${them} yourself.`;
+  const start = truncate(skipped[0].source.trim().split('\n')[0], { length: 40, omission: '…' });
+  return others === 0
+    ? `The kernel skipped your cell that begins with \`${start}\`. That cell may modify ${values}, so run it first if you need its changes.`
+    : `The kernel skipped ${others + 1} of your cells, such as the one that begins with \`${start}\`. They may modify ${values}, so run them first if you need their changes.`;
 }
 
 /** The cell is identified without quoting it, because it may be a folded answer. */

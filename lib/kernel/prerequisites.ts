@@ -66,7 +66,11 @@ export function planFor(targetId: string, code: Code, state: KernelState): Plan 
         cellsAbove: target.index - cell.index,
         defines: cell.definitions.find(({ imported }) => !imported)?.name,
       })),
-    skipped: skipped.map(({ other, name }) => ({ cellId: other.id, mayChange: name })),
+    skipped: skipped.map(({ other, name }) => ({
+      cellId: other.id,
+      source: other.source,
+      mayChange: name,
+    })),
   };
 }
 

@@ -66,10 +66,10 @@ function bannerFor(copy, useFile, useTab) {
     className: 'lease-lab-conflict',
     role: 'alert',
   });
-  const text = `Another window or a command has changed this notebook's file, so your edits here are being saved to a copy. Choose the version with which to continue. The other version will stay in ${copy}.`;
+  const text = `This notebook's file was changed outside this tab, so your edits in this tab are being saved to a separate copy. Which version do you want to use? The version that you don't choose will be saved as ${copy}.`;
   banner.append(
     Object.assign(document.createElement('p'), { textContent: text }),
-    buttonFor("Load the file's version", useFile),
+    buttonFor('Load the version on disk', useFile),
     buttonFor("Keep this tab's version", useTab),
   );
   return banner;

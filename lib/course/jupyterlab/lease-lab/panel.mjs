@@ -25,7 +25,7 @@ export function addCoursePanel(app, { showErrorMessage, Widget }, course) {
   /** @param {Entry} entry */
   const open = ({ file, number }) =>
     openNotebook(app, file).catch(() => {
-      const advice = `If you have renamed or moved ${file}, undo that in the file browser. To get a new copy instead, run "npm run reset -- ${number}" in a terminal.`;
+      const advice = `The file ${file} wasn't found. If you renamed or moved it, restore its original name and location. To get a fresh copy instead, run "npm run reset -- ${number}" in a terminal.`;
       return showErrorMessage("This notebook can't be opened", advice);
     });
   const rows = addRows(panel.node, course, open);
@@ -61,7 +61,7 @@ function add(parent, tag, properties) {
 
 /** @param {HTMLElement} node @param {Entry[]} course @param {(entry: Entry) => unknown} open @returns {Row[]} */
 function addRows(node, course, open) {
-  add(node, 'p', { textContent: '★ marks the two-hour path.' });
+  add(node, 'p', { textContent: 'If you have only two hours, read the lessons marked ★.' });
   const core = course.filter(({ optional }) => !optional);
   const others = course.filter(({ optional }) => optional);
   return [...core, ...others].map((entry) => {
@@ -76,7 +76,7 @@ function addRows(node, course, open) {
       add(number, 'span', { textContent: ' ★', role: 'img', ariaLabel: 'on the two-hour path' });
     }
     const [title, details] = [add(button, 'span'), add(button, 'small')];
-    const next = add(details, 'b', { textContent: 'Next', hidden: true });
+    const next = add(details, 'b', { textContent: 'Up next', hidden: true });
     return { entry, button, title, next, status: add(details, 'span') };
   });
 }

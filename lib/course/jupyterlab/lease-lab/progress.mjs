@@ -129,7 +129,7 @@ export function describeProgress({ passed, failed, unchecked }, total, unit) {
   const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
   const parts = [
     passed > 0 && `${passed >= total ? '✓ ' : ''}${passed} of ${counted(total, unit)} passed`,
-    failed > 0 && `${counted(failed, 'answer')} not right yet`,
+    failed > 0 && `${counted(failed, 'answer')} not passing yet`,
     unchecked > 0 && `${counted(unchecked, 'answer')} not checked yet`,
   ];
   return parts.filter(Boolean).join(', ') || counted(total, unit);

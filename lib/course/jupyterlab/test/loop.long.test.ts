@@ -36,13 +36,13 @@ describe("the learner's loop", needsBrowser, () => {
 
   describe('reading', () => {
     test('the panel marks the two-hour path, what has been read, and what comes next', async () => {
-      await untilRow('00', /^00 ★[^]*Next$/);
-      assert.doesNotMatch(await learner.row(fileOf('05')).innerText(), /★|Next/);
+      await untilRow('00', /^00 ★[^]*Up next$/);
+      assert.doesNotMatch(await learner.row(fileOf('05')).innerText(), /★|Up next/);
       await learner.scrollTo(heading('A shorter pause'));
       assert.doesNotMatch(await learner.row(fileOf('00')).innerText(), /Read/);
       await learner.scrollTo(learner.notebook.getByText('what your lock is for'));
       await untilRow('00', /✓ Read$/);
-      await untilRow('01', /Next$/);
+      await untilRow('01', /Up next$/);
     });
 
     test('charts, folds and a starting kernel change no file', async () => {
@@ -134,7 +134,7 @@ describe("the learner's loop", needsBrowser, () => {
       await learner.type(ANSWER, "const myOrdering = 'AAPBBBA';");
       await learner.press('Shift+Enter', 'Shift+Enter');
       assert.ok(await learner.sees((await learner.untilRun(CHECK)).getByText('Not yet.')));
-      await untilRow('1', /1 answer not right yet$/);
+      await untilRow('1', /1 answer not passing yet$/);
     });
 
     test('is judged as it was edited, and loses its banner', async () => {
@@ -154,7 +154,7 @@ describe("the learner's loop", needsBrowser, () => {
       await learner.press('Escape', 'b', 'Enter');
       await lab.page.keyboard.type('console.log(scenario1)');
       const result = await learner.run('ts-check-1-1-scenario1');
-      assert.match(await result.innerText(), /skipped 1 cell .* `scenario1`.*\s+✓ Right\./);
+      assert.match(await result.innerText(), /skipped your cell .* `scenario1`.*\s+✓ Right\./);
     });
 
     test('counts if it is typed into a new cell together with its check', async () => {
@@ -217,7 +217,7 @@ describe("the learner's loop", needsBrowser, () => {
     });
 
     test('can be loaded, which leaves the tab saved and in place', async () => {
-      await banner().getByRole('button', { name: "Load the file's version" }).click();
+      await banner().getByRole('button', { name: 'Load the version on disk' }).click();
       const text = learner.notebook.getByText('// newer');
       await learner.until('the cell is shown', () => learner.sees(text));
       await learner.untilStill();

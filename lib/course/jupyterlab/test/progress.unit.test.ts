@@ -176,8 +176,8 @@ test('an answer without a verdict is never described as a missing point', () => 
   assert.deepEqual(described, [
     '7 questions',
     '7 answers not checked yet',
-    '1 answer not right yet',
-    '3 of 7 questions passed, 2 answers not right yet, 1 answer not checked yet',
+    '1 answer not passing yet',
+    '3 of 7 questions passed, 2 answers not passing yet, 1 answer not checked yet',
     '✓ 7 of 7 questions passed',
   ]);
 });
