@@ -13,6 +13,8 @@ export interface Cell extends CellFacts {
 /** A definition, together with the cell that contains it. */
 export interface Input extends Definition {
   parent: Cell;
+  /** A cell above the parent defines the same name. */
+  isRepeated: boolean;
 }
 
 /** Returns the cells in their order. A name refers to its nearest definition above. */
@@ -22,11 +24,11 @@ export function graphOf(sources: [id: string, source: string][]): Cell[] {
     const facts = factsOf(source);
     const cell: Cell = { ...facts, id, source, index, inputs: inputsOf(facts, scope) };
     for (const definition of facts.definitions) {
+      const earlier = scope.get(definition.name);
       // A repeated import means the same as the first one, and its cell may be a broken experiment.
-      if (definition.imported && definition.imported === scope.get(definition.name)?.imported) {
-        continue;
-      }
-      scope.set(definition.name, { ...definition, parent: cell });
+      if (definition.imported && definition.imported === earlier?.imported) continue;
+      const isRepeated = earlier !== undefined && (earlier.parent !== cell || earlier.isRepeated);
+      scope.set(definition.name, { ...definition, parent: cell, isRepeated });
     }
     return cell;
   });

@@ -101,6 +101,13 @@ describe('small notebooks', () => {
     assert.deepEqual(await run('k2', notebook), ['[ 1, 2 ]']);
   });
 
+  test('the notice says which of two definitions is used', async () => {
+    const notebook = { n1: 'const n = 1;', abcdef02: 'const n = 2;', n2: 'n' };
+    const repeated =
+      '`n` is defined more than once above. This cell uses the last definition, which is in the previous code cell.';
+    assert.deepEqual(await run('n2', notebook), [`${RAN_ONE}\n${repeated}`, '2']);
+  });
+
   test("a scratch cell's broken or deleted import doesn't block a cell", async () => {
     const notebook = { l1: "import { EOL } from 'node:os';", abcdef01: '', l2: 'EOL.length' };
     for (const scratch of ["import { EOL, typo } from 'node:os';", notebook.l1]) {

@@ -9,6 +9,8 @@ export interface Plan {
   prerequisites: Prerequisite[];
   /** The learner's cells that don't run although they may change a needed value. A cell may be listed repeatedly. */
   skipped: { cellId: string; source: string; mayChange: string }[];
+  /** The needed names that several cells define, each with the distance to the definition that counts. */
+  repeated: { name: string; cellsAbove: number }[];
 }
 
 export interface Prerequisite {
@@ -29,7 +31,7 @@ export interface Prerequisite {
  * @param line says what is running, and afterwards what has run and what was skipped
  */
 export async function runEarlierCells(
-  { prerequisites, skipped }: Plan,
+  { prerequisites, skipped, repeated }: Plan,
   run: (prerequisite: Prerequisite) => Promise<CellError | undefined>,
   line: ProgressLine,
 ): Promise<CellError | undefined> {
@@ -48,6 +50,7 @@ export async function runEarlierCells(
   const notice = [
     ...(prerequisites.length > 0 ? [`The kernel first ran ${needed}.`] : []),
     ...(skipped.length > 0 ? [describeSkipped(skipped)] : []),
+    ...repeated.slice(0, 1).map(describeRepeated),
   ];
   if (notice.length > 0) line.show(notice.join('\n'));
   return undefined;
@@ -63,11 +66,18 @@ function describeSkipped(skipped: Plan['skipped']): string {
     : `The kernel skipped ${others + 1} of your cells, such as the one that begins with \`${start}\`. They may modify ${values}, so run them first if you need their changes.`;
 }
 
+function describeRepeated({ name, cellsAbove }: Plan['repeated'][number]): string {
+  const place = `${cellsAbove === 1 ? 'in ' : ''}${placeOf(cellsAbove)}`;
+  return `\`${name}\` is defined more than once above. This cell uses the last definition, which is ${place}.`;
+}
+
+function placeOf(cellsAbove: number): string {
+  return cellsAbove === 1 ? 'the previous code cell' : `${cellsAbove} code cells above this one`;
+}
+
 /** The cell is identified without quoting it, because it may be a folded answer. */
 function describeFailure(error: CellError, { cellsAbove, defines }: Prerequisite): CellError {
-  const place =
-    cellsAbove === 1 ? 'the previous code cell' : `${cellsAbove} code cells above this one`;
-  const which = `The earlier cell is ${place}${defines ? `, and it defines \`${defines}\`` : ''}.`;
+  const which = `The earlier cell is ${placeOf(cellsAbove)}${defines ? `, and it defines \`${defines}\`` : ''}.`;
   const lead = 'This cell was not run, because it needs an earlier cell';
   const traceback =
     error.ename === STOPPED.ename

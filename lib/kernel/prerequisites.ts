@@ -12,7 +12,7 @@ type Code = Map<string, string>;
 export function planFor(targetId: string, code: Code, state: KernelState): Plan {
   const cells = cellsUpTo(targetId, code, state);
   const target = cells.at(-1);
-  if (!target) return { prerequisites: [], skipped: [] };
+  if (!target) return { prerequisites: [], skipped: [], repeated: [] };
   const outdated = state.outdatedAmong(cells);
   /** The cells that will run. */
   const chosen = new Set([target]);
@@ -71,6 +71,9 @@ export function planFor(targetId: string, code: Code, state: KernelState): Plan 
       source: other.source,
       mayChange: name,
     })),
+    repeated: target.inputs
+      .filter(({ isRepeated }) => isRepeated)
+      .map(({ name, parent }) => ({ name, cellsAbove: target.index - parent.index })),
   };
 }
 
@@ -79,23 +82,37 @@ export function planFor(targetId: string, code: Code, state: KernelState): Plan 
  * doesn't count as an input, so its value stays until the definition above is edited.
  */
 function cellsUpTo(targetId: string, code: Code, state: KernelState): Cell[] {
-  const sources = [...code].filter(([, source]) => source.trim() !== '');
+  const sources = [...code].filter(
+    ([id, source]) => source.trim() !== '' && (id === targetId || !isAbandoned(id, source, state)),
+  );
   const count = sources.findIndex(([id]) => id === targetId) + 1;
-  const below = new Set(sources.slice(count).map(([id]) => id));
-  const isRedefinedBelow = ({ name, parent }: Input): boolean => {
-    const { cellId = '', notebook } = state.intactOriginOf(name, code) ?? {};
-    return below.has(cellId) && notebook?.get(parent.id) === parent.source;
+  const below = new Map(sources.slice(count));
+  const isRedefinedBelow = ({ name, imported, parent }: Input): boolean => {
+    const { cellId = '', notebook } = state.originOf(name) ?? {};
+    const isBelow = factsOf(below.get(cellId) ?? '').definitions.some((each) => each.name === name);
+    return !imported && isBelow && notebook?.get(parent.id) === parent.source;
   };
   const cells = graphOf(sources.slice(0, count));
   for (const cell of cells) cell.inputs = cell.inputs.filter((input) => !isRedefinedBelow(input));
   return cells;
 }
 
-/** An import isn't missing if any cell has made the same one. */
+/** A scratch cell is abandoned if it failed, and another cell has defined the same name since. */
+function isAbandoned(id: string, source: string, state: KernelState): boolean {
+  if (!isAddedCell(id) || !state.hasFailed(id, source)) return false;
+  return factsOf(source).definitions.some(
+    ({ name, imported }) => !imported && (state.originOf(name)?.cellId ?? id) !== id,
+  );
+}
+
+/** An import isn't missing if any cell has made the same one, and hasn't been edited or deleted since. */
 function isMissingImport({ name, imported }: Input, code: Code, state: KernelState): boolean {
   if (!imported) return false;
-  const { definitions } = factsOf(state.intactOriginOf(name, code)?.source ?? '');
-  return !definitions.some((each) => each.name === name && each.imported === imported);
+  const { cellId, source = '' } = state.originOf(name) ?? {};
+  if (cellId && code.get(cellId) !== source) return true;
+  return !factsOf(source).definitions.some(
+    (each) => each.name === name && each.imported === imported,
+  );
 }
 
 function namesIn(cells: Cell[]): Set<string> {

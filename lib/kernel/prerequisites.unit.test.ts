@@ -224,6 +224,21 @@ const CASES: Record<string, Case> = {
     ['a'],
     [OWN, { a: 'const x = 3;' }],
   ],
+  'an edited definition below the target is left for `History` to report': [
+    { a: 'const x = 1;', target: 'x', [OWN]: 'const x = 2;' },
+    [],
+    ['a', OWN, { [OWN]: 'const x = 3;' }],
+  ],
+  'a broken scratch definition is ignored once the answer above it has run': [
+    { a: 'const x = 1;', [OWN]: 'const x = AB; // type error', target: 'x' },
+    ['a'],
+    [OWN, 'a', { a: 'const x = 2;' }],
+  ],
+  'a broken definition is needed if it is the latest attempt': [
+    { a: 'const x = 1;', [OWN]: 'const x = AB; // type error', target: 'x' },
+    [OWN],
+    ['a', OWN],
+  ],
   "an import isn't taken from a scratch cell that repeats it": [
     { a: IMPORT, [OWN]: "import { sep, typo } from 'node:path'; // type error", target: 'sep' },
     ['imports of a'],

@@ -10,6 +10,8 @@ interface Run {
   notebook?: Map<string, string>;
   /** The run that had defined each name when this run began. */
   inputs: Map<string, Run>;
+  /** The run didn't define all the names that the cell declares. */
+  isIncomplete: boolean;
   /** The cell started, but it threw an error or was stopped. */
   hasThrown?: boolean;
   /** This run of the cell, or an earlier one, left a server running. */
@@ -26,8 +28,13 @@ export class KernelState {
    * @param declared the names that the cell was meant to define
    * @param defined the names that it did define before it ended
    */
-  record(attempt: Omit<Run, 'inputs'>, declared: string[], defined: string[]): void {
-    const run: Run = { ...attempt, inputs: new Map(this.#origins) };
+  record(
+    attempt: Omit<Run, 'inputs' | 'isIncomplete'>,
+    declared: string[],
+    defined: string[],
+  ): void {
+    const isIncomplete = declared.some((name) => !defined.includes(name));
+    const run: Run = { ...attempt, inputs: new Map(this.#origins), isIncomplete };
     if (run.cellId) {
       run.hasStartedServer ||= this.#runs.get(run.cellId)?.hasStartedServer;
       this.#runs.set(run.cellId, run);
@@ -76,13 +83,14 @@ export class KernelState {
     return this.#origins.get(name) !== run && !run?.hasThrown;
   }
 
-  /**
-   * Returns the run that defined a name, unless its cell has been edited or deleted since.
-   *
-   * @param code the present source of each cell, by the cell's id
-   */
-  intactOriginOf(name: string, code: Map<string, string>): Run | undefined {
-    const origin = this.#origins.get(name);
-    return !origin?.cellId || code.get(origin.cellId) === origin.source ? origin : undefined;
+  /** Returns whether a cell last ran with this code, and left one of its names undefined. */
+  hasFailed(id: string, source: string): boolean {
+    const run = this.#runs.get(id);
+    return run?.source === source && run.isIncomplete;
+  }
+
+  /** Returns the run that gave a name its present meaning. */
+  originOf(name: string): Run | undefined {
+    return this.#origins.get(name);
   }
 }

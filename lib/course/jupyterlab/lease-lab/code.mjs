@@ -39,7 +39,7 @@ export function callIn(...cells) {
 }
 
 /** Matches the list of names in an import, or in a declaration such as `const { a, b: c } =`. */
-const BINDINGS = /\bimport\b([\w$\s,{}*]+)\bfrom\b|\b(?:const|let|var)\s*([{[][^=;]*)=/g;
+const BINDINGS = /\bimport\b([\w$\s,{}*]+)\bfrom\b|\b(?:const|let|var)\s*([{[][^=;()]*)=/g;
 const INNERMOST_BRACKETS = /[{([][^{}()[\]]*[})\]]/g;
 
 /** Returns whether a cell declares or imports a name at its top level. @param {string} code @param {string} name */

@@ -38,12 +38,13 @@ export function checksOf({ kind, tasks, answers }, cells) {
  * grade decides, because the learner may have been graded without running the checks.
  *
  * @param {Check[]} checks @param {SavedCell[]} cells
- * @param {{ solution?: SavedCell[], kept?: Verdict[] }} [sources] `kept` has the passes from `passed-answers`.
+ * @param {{ solution?: SavedCell[], kept?: Verdict[] }} [sources] `kept` has the passes from `passed-answers`, which stand in for cleared outputs.
  * @returns {Progress}
  */
 export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
   const present = codeOf(cells);
   const verdicts = verdictsIn(cells);
+  const withoutOutputs = codeOf(cells.filter(({ outputs }) => !outputs?.length));
   const grade = solution
     .flatMap(({ outputs = [] }) => outputs)
     .flatMap(({ metadata }) => metadata?.lease_lab?.grades ?? [])
@@ -56,8 +57,10 @@ export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
     const counts = (/** @type {Verdict} */ verdict) =>
       isOwn(verdict) && isCurrent(verdict, present) && wouldBeGraded(verdict, check, present);
     const current = verdicts.filter(counts).map(({ result }) => result);
+    // A question's verdicts are all about one answer, whereas each copy of a task has its own.
+    if (check.answer && current.includes('failed')) return 'failed';
     if (current.length > 0) return current.includes('passed') ? 'passed' : 'failed';
-    if (kept.some(counts)) return 'passed'; // The learner has cleared the outputs.
+    if (kept.some((pass) => counts(pass) && withoutOutputs.includes(pass.code[0]))) return 'passed';
     // Only an outdated verdict shows that a puzzle was attempted, because a puzzle has no stub.
     const wasJudged = !check.answer && verdicts.some(isOwn);
     return wasJudged || isAnswered(check, present) ? 'unchecked' : 'not attempted';

@@ -45,6 +45,7 @@ const QUESTION_CASES: Record<string, [Cells, result: string]> = {
   'a pass of release 1.0.0': [[code(RIGHT), code(CHECK, OLD_PASS)], 'passed'],
   'a failure': [[code(RIGHT), judged('failed', CHECK, RIGHT)], 'failed'],
   'an edit after a failure': [[code(RIGHT), judged('failed', CHECK, 'other')], 'unchecked'],
+  'a failure beside an older pass': [[code(RIGHT), pass, judged('failed', CHECK, RIGHT)], 'failed'],
   'an edit after a pass': [[code("const mine = 'A';"), pass], 'unchecked'],
   'a deleted answer': [[pass], 'unchecked'],
   'an edited helper': [[code(RIGHT), passed(CHECK, RIGHT, 'helper')], 'unchecked'],
@@ -116,8 +117,9 @@ test('a kept answer counts after the outputs were cleared, but not against a ver
     [code(RIGHT), code(CHECK)],
     [code(RIGHT), judged('failed', CHECK, RIGHT)],
     [code(STUB), code(CHECK)],
+    [code(RIGHT), code(CHECK, [{ output_type: 'error' }])],
   ].map((cells) => resultIn(progressOf([QUESTION], cells, { kept })));
-  assert.deepEqual(results, ['passed', 'failed', 'untouched']);
+  assert.deepEqual(results, ['passed', 'failed', 'untouched', 'unchecked']);
 });
 
 test('a saved grade decides for as long as the exercise has the code that was graded', () => {

@@ -47,6 +47,7 @@ const NOT_DEFINING = [
   "const text = 'const mine = 1';",
   'function f(a, mine: number) {\nconst { mine: b } = a;\n}',
   'for (const mine of []) {}',
+  'for (const [a, b] of Object.entries(mine)) n += b;',
   '{ const { mine } = f(); }',
   'const { mine: other } = { a, mine: 1 };',
   "import { mine as other } from './a';",
