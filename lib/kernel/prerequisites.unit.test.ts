@@ -188,6 +188,11 @@ const CASES: Record<string, Case> = {
     [],
     ['a', { a: 'const db = 1; // type error' }, 'a', { a: 'const db = await start();' }],
   ],
+  "a server's cell is still known after it has got a new id": [
+    { a: 'const db = await start();', [OWN]: '', target: 'db' },
+    [],
+    ['a', { a: '', [OWN]: 'const db =\n\nawait start();' }],
+  ],
   "a cell that threw isn't repeated": [{ a: 'const x = fail();', target: 'x' }, [], ['a']],
   "a cell that didn't start is tried again": [
     { a: 'const x = 1; // type error', target: 'x' },

@@ -14,7 +14,7 @@ interface Run {
   isIncomplete: boolean;
   /** The cell started, but it threw an error or was stopped. */
   hasThrown?: boolean;
-  /** This run of the cell, or an earlier one, left a server running. */
+  /** The cell left a server running. */
   hasStartedServer?: boolean;
 }
 
@@ -23,6 +23,7 @@ export class KernelState {
   readonly #runs = new Map<string, Run>();
   /** The run that gave each value and type its present meaning. */
   readonly #origins = new Map<string, Run>();
+  readonly #serverRuns: Run[] = [];
 
   /**
    * @param declared the names that the cell was meant to define
@@ -35,16 +36,18 @@ export class KernelState {
   ): void {
     const isIncomplete = declared.some((name) => !defined.includes(name));
     const run: Run = { ...attempt, inputs: new Map(this.#origins), isIncomplete };
-    if (run.cellId) {
-      run.hasStartedServer ||= this.#runs.get(run.cellId)?.hasStartedServer;
-      this.#runs.set(run.cellId, run);
-    }
+    if (run.cellId) this.#runs.set(run.cellId, run);
+    if (run.hasStartedServer) this.#serverRuns.push(run);
     for (const name of declared) this.#origins.delete(name);
     for (const name of defined) this.#origins.set(name, run);
   }
 
-  hasStartedServer({ id }: Cell): boolean {
-    return this.#runs.get(id)?.hasStartedServer ?? false;
+  /** A cell gets a new id and new blank lines if it is split and merged again, so its code identifies it too. */
+  hasStartedServer({ id, source }: Cell): boolean {
+    const withoutSpaces = (code: string): string => code.replace(/\s/g, '');
+    return this.#serverRuns.some(
+      (run) => run.cellId === id || withoutSpaces(run.source) === withoutSpaces(source),
+    );
   }
 
   /** Returns whether a cell has run, and has been edited since. */

@@ -94,12 +94,16 @@ describe("the learner's loop", needsBrowser, () => {
       );
     });
 
-    test("includes a puzzle's board", async () => {
-      await learner.open(fileOf('11'));
-      const result = await learner.run('ts-import-explore-type-world-from-lib-const');
-      assert.ok(await learner.sees(result.getByText('This design has a race.')));
-      assert.ok(await learner.sees(result.locator('iframe'), 400));
+    test("includes a puzzle's buttons, even on the tallest board", async () => {
+      await learner.open(fileOf('09'));
+      const result = await learner.run('ts-const-failover-world-master-string-repli');
+      const moves = result.frameLocator('iframe').locator('.moves');
+      await moves.waitFor();
+      await learner.untilStill();
       await lab.page.screenshot({ path: 'test-results/a puzzle on a laptop.png' });
+      assert.ok(await learner.sees(result.getByText('This design has a race.')));
+      const [buttons, view] = [await moves.boundingBox(), await learner.notebook.boundingBox()];
+      assert.ok(buttons!.y + buttons!.height <= view!.y + view!.height);
     });
 
     test("doesn't move a learner who has scrolled on", async () => {

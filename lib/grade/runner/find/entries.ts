@@ -32,7 +32,8 @@ interface Unreadable {
 }
 
 /** Matches the files and directories that tools create in a clone, which the grader ignores. */
-export const TOOL_FILES = /^(\.git|node_modules|\.venv|__pycache__|\.DS_Store|Thumbs\.db)$/;
+export const TOOL_FILES =
+  /^(\.git|node_modules|\.venv|__pycache__|passed-answers|\.DS_Store|Thumbs\.db)$/;
 
 /**
  * Returns the entry at a path. Instead of throwing, it returns an `unreadable` entry with the

@@ -69,6 +69,7 @@ test('of a clone, only the exercises are graded', needsSolution, async (t) => {
   const { rows, leftOut } = await search(t, {
     'ann/README.md': '',
     'ann/exercises/1.ipynb': answers,
+    'ann/exercises/passed-answers/1.5.ts': 'const myOrdering = 1;',
     'ann/exercises/Untitled.ipynb': lesson,
     'ann/notebooks/02-a-lease.ipynb': '{ half',
     'ann/notebooks/moved.ipynb': answers,

@@ -2,6 +2,7 @@
 import isEmpty from 'lodash/isEmpty';
 import { type Board, drawBoard } from '../game/board';
 import { drawBriefing, markNextSteps } from '../game/briefing';
+import { fitIntoNotebook } from '../game/fit';
 import { showLastMove } from '../game/last-move';
 import type { ListedLevel } from '../game/level';
 import { drawLevelList } from '../game/level-list';
@@ -109,12 +110,19 @@ function positionAfter(action: string, { level, ordering }: Board): Partial<Boar
   return variant && openLink(variant.link, levels);
 }
 
-function fitInto({ style }: HTMLElement): void {
+function fitInto(element: HTMLElement): void {
   document.body.className = 'framed';
   sheet.classList.toggle('has-model', Boolean(model));
-  new ResizeObserver(() => (style.height = `${document.body.offsetHeight}px`)).observe(
-    document.body,
-  );
+  let isFitted = false;
+  new ResizeObserver(() => {
+    // The game has no size until its frame is shown.
+    if (!isFitted && document.body.offsetHeight > 0) {
+      isFitted = true;
+      fitIntoNotebook(element);
+      showLastMove(board);
+    }
+    element.style.height = `${document.body.offsetHeight}px`;
+  }).observe(document.body);
   const { body } = parent.document;
   const followTheme = () => {
     // JupyterLab's theme is independent of the system's colour scheme.
