@@ -22,7 +22,24 @@ export interface CellModel {
   };
 }
 
+export interface Cursor {
+  line: number;
+  column: number;
+}
+
+export interface Editor {
+  lineCount: number;
+  getLine(line: number): string | undefined;
+  getCursorPosition(): Cursor;
+  setCursorPosition(cursor: Cursor, options: { scroll: boolean }): void;
+  hasFocus(): boolean;
+  focus(): void;
+}
+
 export interface Cell {
+  /** A cell has no editor until JupyterLab has drawn it, which `ready` reports. */
+  editor: Editor | null;
+  ready: Promise<void>;
   model: CellModel;
   node: HTMLElement;
   isHidden: boolean;
@@ -38,6 +55,7 @@ export interface Model {
   contentChanged: Signal;
   sharedModel: { ydoc: { on(event: 'update', listener: () => void): void } };
   toJSON(): { cells: SavedCell[] };
+  fromJSON(notebook: object): void;
 }
 
 export interface Kernel {
@@ -80,6 +98,7 @@ export interface Panel {
     widgets: Cell[];
     activeCell: Cell | null;
     activeCellIndex: number;
+    mode: 'command' | 'edit';
     node: HTMLElement;
     /** The element that scrolls. */
     outerNode: HTMLElement;

@@ -65,6 +65,10 @@ function bannerFor(copy, useFile, useTab) {
   const banner = Object.assign(document.createElement('div'), {
     className: 'lease-lab-conflict',
     role: 'alert',
+    // The cursor stays in its cell when a button is clicked.
+    onmousedown: (/** @type {Event} */ event) => {
+      if (event.target instanceof HTMLButtonElement) event.preventDefault();
+    },
   });
   const text = `This notebook's file was changed outside this tab, so your edits in this tab are being saved to a separate copy. Which version do you want to use? The version that you don't choose will be saved as ${copy}.`;
   banner.append(

@@ -1,7 +1,8 @@
 // Lists the parts of the extension.
 // Undocumented: Both extensions rely on JupyterLab's `_JUPYTERLAB` registry, its shared packages
 // and its CSS classes, and on replacing `requestExecute`, `commands.execute`, `context.save`,
-// `context.revert`, `context._maybeSave`, `context._raiseConflict` and `panel.setFragment`.
+// `context.revert`, `context._maybeSave`, `context._raiseConflict`, `model.fromJSON` and
+// `panel.setFragment`.
 import { keepBothVersions } from './conflicts.mjs';
 import { coverExplanations } from './continue.mjs';
 import { filesOf, readCourse } from './course.mjs';
@@ -10,7 +11,7 @@ import { addCoursePanel } from './panel.mjs';
 import { keepPassedAnswers } from './passed-answers.mjs';
 import { hideExplanations } from './predictions.mjs';
 import { keepPositions } from './reading.mjs';
-import { reloadChangedNotebooks } from './reloading.mjs';
+import { keepCursorOnReload, reloadChangedNotebooks } from './reloading.mjs';
 import { sendCodeOfAllCells } from './requests.mjs';
 import { showResults } from './results.mjs';
 import { resume } from './resume.mjs';
@@ -48,6 +49,7 @@ export const PLUGINS = [
   saveOnLeaving,
   keepBothVersions,
   reloadChangedNotebooks,
+  keepCursorOnReload,
   keepPassedAnswers,
   keepPositions,
   skipFoldedAnswers,

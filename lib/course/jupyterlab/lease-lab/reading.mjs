@@ -3,16 +3,25 @@ import { afterEachLoad, isOurs, withoutAddedCells } from './notebooks.mjs';
 import { syncPlaces } from './places.mjs';
 import { hold, isHeld, viewOf } from './scrolling.mjs';
 import { throttled } from './timing.mjs';
-/** @import { App, Cell, Context, Panel } from './api.js' */
+/** @import { App, Cell, Context, Packages, Panel } from './api.js' */
 /** @import { Position } from './places.mjs' */
 
 const NOTE_DELAY_MS = 300;
 
-/** @param {App} app */
-export function keepPositions(app) {
+/** @param {App} app @param {Packages} packages */
+export function keepPositions(app, { PageConfig }) {
+  // JupyterLab drops the anchor in the browser's address. After a reload, that anchor is an old one.
+  const [navigation] = performance.getEntriesByType('navigation');
+  let anchor = Object(navigation).type === 'navigate' ? location.hash : '';
+  const linked = PageConfig.getOption('treePath');
   // A link passes its anchor to a new tab at once, so waiting for the notebook to load would be too late.
   app.docRegistry.addWidgetExtension('Notebook', {
-    createNew: (panel, context) => keepPosition(app, panel, context),
+    createNew(panel, context) {
+      keepPosition(app, panel, context);
+      if (!anchor || context.path !== linked) return;
+      panel.setFragment(anchor);
+      anchor = '';
+    },
   });
 }
 
@@ -24,12 +33,14 @@ function keepPosition(app, panel, context) {
   let destination;
   let isLoaded = false;
   let isRestoring = false;
-  const goThere = () => {
-    if (!destination || !isLoaded || !panel.isVisible) return;
-    if (typeof destination === 'string') showAnchor(panel, destination);
-    else showPosition(panel, destination);
-    isRestoring = typeof destination !== 'string';
-    destination = undefined;
+  const goThere = async () => {
+    const wanted = destination;
+    if (!wanted || !isLoaded || !panel.isVisible) return;
+    [destination, isRestoring] = [undefined, typeof wanted !== 'string'];
+    const showing =
+      typeof wanted === 'string' ? showAnchor(panel, wanted) : showPosition(panel, wanted);
+    // At its start, JupyterLab shows each tab for a moment.
+    if ((await showing) === 'hidden') destination ??= wanted;
   };
   // A tab may be restored in the background, where it has no size yet.
   new ResizeObserver(goThere).observe(panel.content.outerNode);
@@ -37,7 +48,7 @@ function keepPosition(app, panel, context) {
   panel.setFragment = (anchor) => {
     setFragment(anchor);
     destination = anchor || destination;
-    goThere();
+    void goThere();
   };
 
   let isRead = false;
@@ -63,9 +74,12 @@ function keepPosition(app, panel, context) {
     if (!isOurs(context)) return;
     position = (await syncPlaces(app)).positions?.[context.path];
     isLoaded = true;
+    if (position && !destination && !panel.isDisposed) {
+      panel.content.activeCellIndex = shownIndexOf(panel, position, position.selected);
+    }
     afterEachLoad(panel, () => {
       destination ??= position;
-      goThere();
+      void goThere();
     });
   });
 }
@@ -86,30 +100,38 @@ function positionOf(panel) {
   return { cell: widgets[index].model.id, index, offset, selected };
 }
 
+/**
+ * Returns the present index of a cell near a position. Selecting a cell in a folded section would
+ * unfold a solution's answer, so the section's heading stands in for it.
+ *
+ * @param {Panel} panel @param {Position} position @param {number} oldIndex
+ */
+function shownIndexOf({ content: { widgets } }, { cell, index }, oldIndex) {
+  const found = widgets.findIndex(({ model }) => model.id === cell);
+  const wanted = found < 0 ? oldIndex : oldIndex + found - index;
+  return widgets.findLastIndex(({ isHidden }, each) => each <= wanted && !isHidden);
+}
+
 /** @param {Panel} panel @param {Position} position */
-function showPosition(panel, { cell: id, index, offset, selected }) {
-  const { content } = panel;
-  const found = content.widgets.findIndex(({ model }) => model.id === id);
-  const now = found < 0 ? index : found;
-  // Selecting a cell in a folded section would unfold a solution's answer, so its heading stands in.
-  const shownAt = (/** @type {number} */ wanted) =>
-    content.widgets.findLastIndex(({ isHidden }, each) => each <= wanted && !isHidden);
-  content.activeCellIndex = shownAt(now + selected - index);
-  const cell = content.widgets[shownAt(now)];
-  if (!cell) return;
+function showPosition(panel, position) {
+  const index = shownIndexOf(panel, position, position.index);
+  const cell = panel.content.widgets[index];
+  if (!cell) return undefined;
   // JupyterLab attaches the cells one by one, and this makes it hurry.
-  content.scrollToItem(shownAt(now), 'start').catch(() => {});
-  hold(panel, () => {
+  panel.content.scrollToItem(index, 'start').catch(() => {});
+  const isMissing = () => boxOf(cell).height === 0;
+  const distance = () => {
     const { top, height } = boxOf(cell);
-    return height > 0 ? top + Math.min(offset, height) - viewOf(panel).top : undefined;
-  });
+    return isMissing() ? undefined : top + Math.min(position.offset, height) - viewOf(panel).top;
+  };
+  return hold(panel, distance, isMissing);
 }
 
 /** JupyterLab ignores an anchor whose cell it hasn't drawn yet, so we wait for it. @param {Panel} panel @param {string} anchor */
 function showAnchor(panel, anchor) {
   const { content } = panel;
   const id = CSS.escape(decodeURIComponent(anchor.slice(1)));
-  hold(panel, () => {
+  return hold(panel, () => {
     const target = content.node.querySelector(`[id="${id}"], [data-jupyter-id="${id}"]`);
     if (!target?.getClientRects().length) return undefined;
     const index = content.widgets.findIndex(({ node }) => node.contains(target));

@@ -20,7 +20,7 @@ export function showResults(_, { NotebookActions }) {
     if (countActions() === lastAction) return release(panel);
     lastAction = countActions();
     const isRunning = () => cell.model?.executionState === 'running';
-    hold(panel, () => distanceToResult(panel, cell), isRunning);
+    void hold(panel, () => distanceToResult(panel, cell), isRunning);
   });
 }
 

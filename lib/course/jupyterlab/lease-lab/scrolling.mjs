@@ -41,25 +41,28 @@ export const release = (panel) => void holders.delete(panel);
  * @param {Panel} panel
  * @param {() => number | undefined} distance returns how many pixels to scroll down, if that is known yet
  * @param {() => boolean} [isWaiting] returns whether more content is expected
+ * @returns {Promise<'hidden' | 'ended'>} whether the tab was hidden before that
  */
-export function hold(panel, distance, isWaiting = () => false) {
+export async function hold(panel, distance, isWaiting = () => false) {
   const { outerNode } = panel.content;
   const token = {};
   holders.set(panel, token);
   const actions = countActions();
   let [height, changedAtMs] = [0, 0];
-  const adjust = (/** @type {number} */ nowMs) => {
-    if (holders.get(panel) !== token) return;
+  for (;;) {
+    const nowMs = await new Promise(requestAnimationFrame);
+    if (holders.get(panel) !== token) return 'ended';
     if (outerNode.scrollHeight !== height || isWaiting()) {
       [height, changedAtMs] = [outerNode.scrollHeight, nowMs];
     }
     const hasEnded = countActions() !== actions || nowMs - changedAtMs > SETTLE_MS;
-    if (hasEnded || panel.isDisposed || !panel.isVisible) return release(panel);
+    if (hasEnded || panel.isDisposed || !panel.isVisible) {
+      release(panel);
+      return panel.isVisible ? 'ended' : 'hidden';
+    }
     // A game's frame keeps its events to itself, although its wheel events scroll the notebook.
     for (const frame of outerNode.querySelectorAll('iframe')) listenTo(frame.contentDocument);
     const pixels = distance() ?? 0;
     if (Math.abs(pixels) >= 1) outerNode.scrollTop += pixels;
-    requestAnimationFrame(adjust);
-  };
-  requestAnimationFrame(adjust);
+  }
 }

@@ -8,6 +8,8 @@ import { Directory, textOf } from '../../test/scratch';
 import { JupyterLab } from './jupyterlab';
 import { LAPTOP, Learner } from './learner';
 
+declare const window: any; // in the page
+
 const fileOf = (number: string) => manifest.find((entry) => entry.number === number)!.file;
 const EXERCISE = fileOf('1');
 const [ANSWER, CHECK] = ['ts-answer', 'ts-check-1-5-myordering'];
@@ -83,6 +85,36 @@ describe("the learner's loop", needsBrowser, () => {
       await learner.until('the anchor is shown', () => learner.sees(heading('A shorter pause')));
       await learner.untilStill();
       assert.ok(await learner.sees(heading('A shorter pause')));
+    });
+
+    test("so does an anchor in the browser's address", async () => {
+      const address = new URL(`/lab/tree/${fileOf('18')}#Advisory-locks`, lab.page.url());
+      await lab.page.goto('about:blank');
+      await lab.page.goto(address.href);
+      await lab.untilRestored();
+      await lab.untilAt(fileOf('18'));
+      const section = heading('Advisory locks').first();
+      await learner.until('the anchor is shown', () => learner.sees(section));
+    });
+
+    test('a tab that was hidden again while it loaded still goes to its place', async () => {
+      const text = () => heading('Rejecting the stale write');
+      await learner.open(fileOf('00'));
+      await learner.scrollTo(text(), 200);
+      await learner.closeTab();
+      // JupyterLab does this when it restores several tabs at its start.
+      await lab.page.evaluate(async (path) => {
+        const { commands } = window.jupyterapp;
+        const { content, context } = await commands.execute('docmanager:open', { path });
+        await context.ready;
+        await new Promise((selected) => content.activeCellChanged.connect(selected));
+        await commands.execute('launcher:create');
+      }, fileOf('00'));
+      await learner.open(fileOf('00'));
+      await learner.until(
+        'it is back',
+        async () => Math.abs((await learner.topOf(text())) - 200) < 10,
+      );
     });
   });
 
@@ -199,6 +231,35 @@ describe("the learner's loop", needsBrowser, () => {
       assert.ok(course.read('exercises/passed-answers/1.5.ts').startsWith(`${RIGHT}\n`));
       await untilRow('1', /2 of 7 questions passed/);
     });
+  });
+
+  test('typing continues in the same cell after an automatic reload', async () => {
+    const [file, cell] = [fileOf('03'), 'ts-task-import-rows'];
+    await learner.open(file);
+    await learner.type(cell, '// before');
+    await untilOnDisk(() => file, '// before');
+    await learner.untilStill();
+    const notebook = JSON.parse(course.read(file));
+    notebook.cells.unshift({ id: 'new', cell_type: 'markdown', source: 'Added.', metadata: {} });
+    course.write({ [file]: textOf(notebook) });
+    await lab.page.evaluate("window.dispatchEvent(new Event('focus'))");
+    await learner.notebook.getByText('Added.').waitFor({ state: 'attached' });
+    await learner.untilStill();
+    await lab.page.keyboard.type(' and after');
+    await untilOnDisk(() => file, '// before and after');
+  });
+
+  test('a pass of an earlier release gets its file before an edit can lose it', async () => {
+    const [file, cell] = [fileOf('12'), 'ts-task-unlock'];
+    const notebook = JSON.parse(course.read(file));
+    const task = notebook.cells.find(({ id }: any) => id === cell);
+    task.source = 'await checkUnlock(mine)';
+    task.outputs[0].metadata = { lease_lab: { result: 'passed', code: [task.source] } };
+    course.write({ [file]: textOf(notebook) });
+    await learner.open(file);
+    await learner.click(cell);
+    await learner.press('Escape', 'd', 'd');
+    await untilOnDisk(() => 'notebooks/passed-answers/checkUnlock.ts', task.source);
   });
 
   describe('a file that changes under an edited tab', () => {
