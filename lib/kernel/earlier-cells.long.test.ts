@@ -94,7 +94,7 @@ describe('small notebooks', () => {
   test("the notice names what the learner's skipped cells may change", async () => {
     const notebook = { k1: 'const k = [1];', '3f2a9c1e': 'k.push(2)', k2: 'k' };
     const skipped =
-      'The kernel skipped your cell that begins with `k.push(2)`. That cell may modify `k`, so run it first if you need its changes.';
+      'The kernel skipped your cell that begins with `k.push(2)`. If that cell modifies `k` and you need the change, run that cell, and then rerun this one.';
     assert.deepEqual(await run('k2', notebook), [`${RAN_ONE}\n${skipped}`, '[ 1 ]']);
     assert.deepEqual(await run('k2', notebook), [skipped, '[ 1 ]']);
     await run('3f2a9c1e', notebook);

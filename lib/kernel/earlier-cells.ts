@@ -62,8 +62,8 @@ function describeSkipped(skipped: Plan['skipped']): string {
   const values = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names);
   const start = truncate(skipped[0].source.trim().split('\n')[0], { length: 40, omission: '…' });
   return others === 0
-    ? `The kernel skipped your cell that begins with \`${start}\`. That cell may modify ${values}, so run it first if you need its changes.`
-    : `The kernel skipped ${others + 1} of your cells, such as the one that begins with \`${start}\`. They may modify ${values}, so run them first if you need their changes.`;
+    ? `The kernel skipped your cell that begins with \`${start}\`. If that cell modifies ${values} and you need the change, run that cell, and then rerun this one.`
+    : `The kernel skipped ${others + 1} of your cells, such as the one that begins with \`${start}\`. If they modify ${values} and you need the changes, run those cells, and then rerun this one.`;
 }
 
 function describeRepeated({ name, cellsAbove }: Plan['repeated'][number]): string {
