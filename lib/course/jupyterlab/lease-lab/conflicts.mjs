@@ -70,7 +70,7 @@ function bannerFor(copy, useFile, useTab) {
       if (event.target instanceof HTMLButtonElement) event.preventDefault();
     },
   });
-  const text = `This notebook's file was changed outside this tab, so your edits in this tab are being saved to a separate copy. Which version do you want to use? The version that you don't choose will be saved as ${copy}.`;
+  const text = `This notebook's file was changed outside this tab, so this tab now saves to a separate copy. Which version do you want to use? The version that you don't choose will be saved as ${copy}.`;
   banner.append(
     Object.assign(document.createElement('p'), { textContent: text }),
     buttonFor('Load the version on disk', useFile),

@@ -24,8 +24,10 @@ export function addCoursePanel(app, { showErrorMessage, Widget }, course) {
 
   /** @param {Entry} entry */
   const open = ({ file, number }) =>
-    openNotebook(app, file).catch(() => {
-      const advice = `The file ${file} wasn't found. If you renamed or moved it, restore its original name and location. To get a fresh copy instead, run "npm run reset -- ${number}" in a terminal.`;
+    openNotebook(app, file).catch((error) => {
+      const ifStopped = `JupyterLab couldn't open ${file}. If its server has stopped, run "npm start" again.`;
+      const ifMissing = `The file ${file} wasn't found. If you renamed or moved it, restore its original name and location. To get a fresh copy instead, run "npm run reset -- ${number}" in a terminal.`;
+      const advice = error.response?.status === 404 ? ifMissing : ifStopped;
       return showErrorMessage("This notebook can't be opened", advice);
     });
   const rows = addRows(panel.node, course, open);

@@ -307,5 +307,13 @@ describe("the learner's loop", needsBrowser, () => {
     await learner.row(fileOf('05')).click();
     const dialog = lab.page.locator('.jp-Dialog', { hasText: 'npm run reset -- 05' });
     await learner.until('the advice is shown', () => dialog.isVisible());
+    await dialog.getByRole('button').last().click();
+  });
+
+  test("a row doesn't advise a reset if the server can't be reached", async () => {
+    await lab.page.route(`**/api/contents/${fileOf('06')}?*`, (route) => route.abort());
+    await learner.row(fileOf('06')).click();
+    const dialog = lab.page.locator('.jp-Dialog', { hasText: 'If its server has stopped' });
+    await learner.until('the advice is shown', () => dialog.isVisible());
   });
 });
