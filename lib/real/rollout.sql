@@ -2,8 +2,9 @@
 --
 --   psql --set stage=1 --file rollout.sql
 --
--- If a stage fails, it leaves the tables and functions as they were, so you can fix the cause and run
--- it again. After stage 4, the tables have the same columns as in importer.sql.
+-- If a stage fails, you can fix the cause and run it again. A failed stage 1 may leave some of its new
+-- columns behind, and any other failed stage leaves the tables and functions as they were.
+-- After stage 4, the tables have the same columns as in importer.sql.
 --
 -- The script assumes that the pods log in as `importer`, and that these two tables are in the schema
 -- `public`, with a row for each store:
@@ -31,22 +32,34 @@ DO $$ BEGIN
 END $$;
 \endif
 
--- STAGE 1: SEND TOKENS. Start deploying v2 once this stage has committed.
+-- STAGE 1: SEND TOKENS. Start deploying v2 once this whole stage has succeeded.
 \if :stage_1
 
-BEGIN;
 -- ALTER TABLE waits for every transaction that has used the table, including that of a frozen pod.
--- Customers' reads are blocked while ALTER TABLE waits, so we set a short timeout.
-SET LOCAL lock_timeout = '1 s';
-
+-- Customers' reads are blocked while ALTER TABLE waits, so we set a short timeout. The timeout has to be
+-- longer than deadlock_timeout (1 s by default), because only then does PostgreSQL cancel an autovacuum.
+--
+-- Each table is altered in its own transaction. Holding one table's lock while waiting for the other's
+-- would cause a deadlock with a pod that uses the tables in the opposite order.
+--
+-- IF NOT EXISTS lets you repeat this stage after a failure. It would also accept an unrelated column of
+-- the same name, so confirm before the first attempt that your tables have none of these columns.
+BEGIN;
+SET LOCAL lock_timeout = '2 s';
 ALTER TABLE import_lock
-  ADD token bigint NOT NULL DEFAULT 0,
-  ADD asked_at timestamptz; -- This comes from the holder's clock, so no decision may depend on it.
-ALTER TABLE store_catalogue
-  ADD fence bigint NOT NULL DEFAULT 0,      -- the highest token used in a write
-  ADD upload integer NOT NULL DEFAULT 0,    -- the number of the file that customers see
-  ADD incoming jsonb NOT NULL DEFAULT '{}'; -- the staging area for a file's batches
+  ADD IF NOT EXISTS token bigint NOT NULL DEFAULT 0,
+  ADD IF NOT EXISTS asked_at timestamptz; -- This comes from the holder's clock, so no decision may depend on it.
+COMMIT;
 
+BEGIN;
+SET LOCAL lock_timeout = '2 s';
+ALTER TABLE store_catalogue
+  ADD IF NOT EXISTS fence bigint NOT NULL DEFAULT 0,      -- the highest token used in a write
+  ADD IF NOT EXISTS upload integer NOT NULL DEFAULT 0,    -- the number of the file that customers see
+  ADD IF NOT EXISTS incoming jsonb NOT NULL DEFAULT '{}'; -- the staging area for a file's batches
+COMMIT;
+
+BEGIN;
 -- SECURITY DEFINER makes a function run with its owner's privileges, so that it still works after
 -- stage 3. Such a function needs a fixed search_path, and must be executable only by the pods.
 CREATE FUNCTION acquire_import(p_store integer, p_holder text, p_ttl interval, p_asked_at timestamptz)

@@ -128,6 +128,60 @@ test("stage 1 gives up behind a frozen pod's transaction, and can be run again",
   const pod = await shop.pods.connect();
   await pod.query('BEGIN; SELECT FROM store_catalogue');
   await assert.rejects(run(shop, 1), /lock timeout/).finally(pod.close);
+  await importWithV1(shop.pods, 2, monday);
+  await run(shop, 1);
+  assert.equal(await importWithV2(shop, 1, monday), 'imported');
+});
+
+/** Repeats a query until it returns a row. */
+async function untilFound(db: Queries, sql: string): Promise<void> {
+  const deadline = Date.now() + 60_000;
+  while ((await db.query(sql)).length === 0) assert.ok(Date.now() < deadline, sql);
+}
+
+const [WRITE, RELEASE] = [
+  "UPDATE store_catalogue SET file = 'v1.csv' WHERE store_id = 1",
+  "UPDATE import_lock SET expires_at = '-infinity' WHERE store_id = 1",
+];
+for (const [table, first, second] of [
+  ['store_catalogue', WRITE, RELEASE],
+  ['import_lock', RELEASE, WRITE],
+]) {
+  test(`stage 1 and a healthy pod that uses ${table} first both succeed`, async (t) => {
+    const shop = await open(t);
+    const pod = await shop.pods.connect();
+    await pod.query(`BEGIN; ${first}`);
+    const finish = async (): Promise<void> => {
+      await untilFound(
+        shop,
+        `SELECT FROM pg_locks WHERE relation = '${table}'::regclass AND NOT granted`,
+      );
+      await pod.query(`${second}; COMMIT`);
+    };
+    await Promise.all([run(shop, 1), finish().finally(pod.close)]);
+    assert.equal((await shop.query("SELECT FROM store_catalogue WHERE file = 'v1.csv'")).length, 1);
+    assert.equal(await importWithV2(shop, 2, monday), 'imported');
+  });
+}
+
+test('stage 1 waits until PostgreSQL has cancelled autovacuum', async (t) => {
+  const shop = await open(t);
+  const setNaptime = async (value: string): Promise<void> => {
+    await postgres.query(`ALTER SYSTEM SET autovacuum_naptime = ${value}`);
+    await postgres.query('SELECT pg_reload_conf()');
+  };
+  t.after(() => setNaptime('DEFAULT'));
+  // These settings make autovacuum work on the table for minutes.
+  await shop.query(`ALTER TABLE store_catalogue
+      SET (autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1);
+    INSERT INTO store_catalogue SELECT generate_series(5, 100000), NULL, '{}';
+    DELETE FROM store_catalogue WHERE store_id > 4;
+    SELECT pg_stat_force_next_flush()`);
+  await setNaptime('1');
+  await untilFound(
+    shop,
+    "SELECT FROM pg_stat_progress_vacuum WHERE relid = 'store_catalogue'::regclass",
+  );
   await run(shop, 1);
   assert.equal(await importWithV2(shop, 1, monday), 'imported');
 });
@@ -137,7 +191,7 @@ test('a stage that is unknown, too early or already done changes nothing', async
   await assert.rejects(run(shop, 5), /must be 1, 2, 3 or 4/);
   await assert.rejects(run(shop, 2), /"write_prices" does not exist/);
   await run(shop, 1, 2);
-  await assert.rejects(run(shop, 1), /already exists/);
+  await assert.rejects(run(shop, 1), /ERROR: .* already exists/);
   await importWithV2(shop, 1, tuesday);
   assert.equal(await importWithV2(shop, 1, monday), 'superseded');
 });
