@@ -1,7 +1,9 @@
 // Runs cells out of order in a real kernel. `prerequisites.unit.test.ts` covers which cells are chosen.
 import assert from 'node:assert/strict';
-import { dirname } from 'node:path';
+import { symlinkSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { after, before, describe, test, type TestContext } from 'node:test';
+import { Directory } from '../course/test/scratch';
 import { manifest } from '../manifest';
 import { needsAll, needsOfNotebook } from '../test/needs';
 import { needsShipped, shipped } from '../test/shipped';
@@ -187,6 +189,23 @@ describe("the course's notebooks", () => {
       assert.deepEqual(metadata, { lease_lab: { result: 'passed', code } });
     },
   );
+
+  test("an answer from the learner's own file is recorded with its import", async (t) => {
+    const folder = Directory.scratch(t).write({
+      'exercises/mine.ts': "export const mine = 'APABBAB';",
+    });
+    symlinkSync(resolve('lib'), join(folder.path, 'lib'));
+    const kernel = await startKernel({ folder: join(folder.path, 'exercises') });
+    t.after(kernel.close);
+    const notebook = {
+      library: "import { check } from '../lib';",
+      answer: "// My answer is in a file.\nimport { mine } from './mine';",
+      check: "await check('1.5', mine)",
+    };
+    const verdict = (await kernel.runInNotebook('check', notebook)).at(-1)!;
+    const code = [notebook.check, notebook.answer];
+    assert.deepEqual(verdict.metadata, { lease_lab: { result: 'passed', code } }, textOf(verdict));
+  });
 
   test('a blank answer is not attempted', needsShipped([exercise.file]), async (t) => {
     const [verdict] = await runFirst(t, exercise.file, CHECK);

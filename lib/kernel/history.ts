@@ -100,7 +100,11 @@ export class History {
     const sources = [...this.#namesReadBy(outline)].flatMap((name) => {
       const origin = this.#origins.get(name);
       if (!origin?.imports.includes(name)) return origin?.source ?? [];
-      return OWN_FILE.test(importOf(name, origin.source) ?? '') ? origin.source : [];
+      const statement = importOf(name, origin.source) ?? '';
+      if (!OWN_FILE.test(statement)) return [];
+      // The kernel may have run only the imports, but a record has to contain their whole cell.
+      const cells = origin.cellId ? [] : [...(origin.notebook?.code.values() ?? [])];
+      return cells.find((code) => code.includes(statement)) ?? origin.source;
     });
     return [...new Set([source, ...sources].map((text) => text.trim()))];
   }

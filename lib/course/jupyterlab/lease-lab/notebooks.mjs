@@ -103,7 +103,8 @@ export function openNotebook({ commands }, path) {
 /**
  * Returns the cells that the learner hasn't added, so that a note or an experiment doesn't separate a
  * cell from its explanation. Editors give new cells hexadecimal ids. Of our cells, only one text in
- * lesson 06 has such an id, and it can't be renamed. The kernel has the same rule, and `shared-rules.unit.test.ts` tests both copies.
+ * lesson 06 has such an id, and it can't be renamed. The kernel has the same rule, and
+ * `shared-rules.unit.test.ts` tests both copies.
  *
  * @template {{ id?: string }} Cell @param {Iterable<Cell>} cells
  */

@@ -16,7 +16,7 @@ export function titleOf(cells) {
 
 /**
  * Returns the checks that count as a notebook's progress. The manifest lists them, so that deleting
- * or pasting a cell changes nothing. If it doesn't, as before release 1.2.0, the cells decide.
+ * or pasting a cell changes nothing. If it doesn't, as in release 1.1.0, the cells decide.
  *
  * @param {{ kind: string, tasks?: string[], answers?: Record<string, string> }} entry
  * @param {SavedCell[]} cells @returns {Check[]}

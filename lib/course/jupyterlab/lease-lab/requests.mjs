@@ -27,7 +27,8 @@ export function sendCodeOfAllCells({ shell }) {
         const extended = { ...metadata, codeOfCells, cellIds: cells.map(({ id }) => id) };
         /** @type {ReturnType<typeof kernel.requestExecute>} */
         const request = requestExecute.call(kernel, content, disposeOnDone, extended);
-        request.done.then(({ content: reply }) => markAsRun(model, reply.ranFirst)).catch(() => {}); // JupyterLab reports a request that was cancelled.
+        // JupyterLab itself reports a request that was cancelled.
+        request.done.then(({ content: reply }) => markAsRun(model, reply.ranFirst)).catch(() => {});
         return request;
       };
     };
