@@ -1,12 +1,14 @@
 // The rules that all functions of lesson 22 share, and the mistakes that explain a broken rule.
-import { quote, quoteValue } from '../../checks/message';
+import { words } from '../../../show/words';
+import { literal, quote, quoteValue } from '../../checks/message';
+import type { SlowRequest } from './app';
 import { asksForLock, nameOf, type PastRequest, type Servers } from './servers';
 
 /** How a call has ended. */
 export interface Ending {
   result?: unknown;
   /** `requests` counts the requests of all clients that had been served by then. */
-  thrown?: { error: unknown; requests: number };
+  thrown?: { error: unknown; requests: number; slowRequest?: SlowRequest };
   /** A method that was still in progress when the call returned. */
   unawaited?: string;
   /** A method that the client called after its call had returned, for example from a timer. */
@@ -25,11 +27,30 @@ export function findUnfinishedCall({ history }: Servers, endings: Endings): stri
     if (postponed)
       return `${client} returns before it calls \`${postponed}\`, so its caller can't know whether the work gets done. Finish the work before you return, or throw an error.`;
     if (!thrown || history.some((each) => each.fails && each.client === client)) continue;
+    if (thrown.slowRequest)
+      return `${client}'s call throws ${quote(thrown.error)} after it has ${describeWait(thrown.slowRequest)}. Your function has to wait for a slow request or a busy lock, however long that takes.`;
     return history.some(({ fails }) => fails)
       ? `${client}'s call throws ${quote(thrown.error)}, although none of its own requests has failed. One call's error must not stop other calls from working.`
       : `${client}'s call throws ${quote(thrown.error)}, although all the servers are available.`;
   }
   return undefined;
+}
+
+function describeWait({ method, args, waitedMs }: SlowRequest): string {
+  const call =
+    method === 'commit' ? method : `${method}(${args.map((arg) => literal(arg)).join(', ')})`;
+  return `waited ${words(waitedMs)} ms for ${quote(call)}`;
+}
+
+/** Explains wrong totals by a call that has thrown after a write. The result is empty if none has. */
+export function blameThrownWrite({ history }: Servers, thrown: { client: string }[]): string {
+  const write = history.find(
+    ({ client, method, fails }) =>
+      !fails && ['set', 'commit'].includes(method) && thrown.some((call) => call.client === client),
+  );
+  return write
+    ? `${write.client}'s call throws an error after its write has been committed, but a call that throws must have changed nothing. `
+    : '';
 }
 
 /** Returns whether a client sent its first request only after every failed call had thrown. */

@@ -105,7 +105,7 @@ export function scenarioOf<Args extends unknown[]>(
   async function run(args: Args, servers: RaceHandles<Resources>, me: string): Promise<Ending> {
     const { fails = () => false, delayMs } = conditionsOf?.(me) ?? {};
     let returned: Ending | undefined;
-    const { app, inProgress, untilIdle } = (connections[me] = connect(servers, me, {
+    const { app, inProgress, untilIdle, slowestRequest } = (connections[me] = connect(servers, me, {
       fails,
       delayMs(request, isPolling) {
         if (returned && request.server !== 'lock' && request.method !== 'get')
@@ -121,10 +121,11 @@ export function scenarioOf<Args extends unknown[]>(
       if (!returned.unawaited) await untilIdle();
       return returned;
     } catch (error) {
+      const slowRequest = slowestRequest();
       if (!unawaited()) await untilIdle();
       const requests = current.history.length;
       await untilIdle();
-      return { thrown: { error, requests } };
+      return { thrown: { error, requests, slowRequest } };
     }
   }
 
