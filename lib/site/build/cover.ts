@@ -4,7 +4,7 @@ import { type DefaultTreeAdapterTypes as Tree, parseFragment } from 'parse5';
 import { EXPLANATION_SUFFIX } from '../client/course';
 
 const SUMMARY =
-  '<summary data-pagefind-ignore><b>Continue</b> to the explanation, which gives the answer away.</summary>';
+  '<summary data-pagefind-ignore><b>Continue</b> to the explanation, which may give the answer away.</summary>';
 
 /**
  * Puts everything between the first run of folds and the next heading behind a "Continue" control.

@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { tasksOf } from '../../test/lessons/cells';
 import { button, cellOf, run, type Site, textOf, type, withoutTypes } from './site';
 
-const CONTINUE = 'Continue to the explanation, which gives the answer away.';
+const CONTINUE = 'Continue to the explanation, which may give the answer away.';
 const LESSON = 'notebooks/03-the-paused-holder';
 const [{ id: TASK, solved: SOLVED }] = tasksOf(`${LESSON}.ipynb`);
 

@@ -49,7 +49,7 @@ function cover({ content }, cellId) {
   const button = document.createElement('button');
   button.className = BUTTON;
   button.dataset.lmSuppressShortcuts = 'true'; // Otherwise, Enter would edit the cell.
-  button.innerHTML = '<b>Continue</b> to the explanation, which gives the answer away.';
+  button.innerHTML = '<b>Continue</b> to the explanation, which may give the answer away.';
 
   const uncover = () => {
     observer.disconnect();
