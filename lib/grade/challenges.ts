@@ -2,7 +2,8 @@
 // them can cost a point.
 
 /** Matches the cell as the course wrote it: it first imports its check, and later calls it. */
-const CHALLENGE_SOURCE = /^\s*import\s*\{\s*(checkPredictions|checkLeaseLock)\b[^]*\b\1\(/;
+const CHALLENGE_SOURCE =
+  /^\s*import\s*\{\s*(checkPredictions|checkFencedJob|checkLeaseLock)\b[^]*\b\1\(/;
 
 /**
  * Returns whether a code cell holds a challenge. Its source counts as well as its id, because a

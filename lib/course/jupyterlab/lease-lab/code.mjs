@@ -25,6 +25,14 @@ export function isStub(code) {
   return withoutComments(code).includes('notAttempted()');
 }
 
+/** Matches the cells that a grade leaves out. `grade/challenges.ts` has the same rule. */
+const CHALLENGE = /^\s*import\s*\{\s*(checkPredictions|checkFencedJob|checkLeaseLock)\b[^]*\b\1\(/;
+
+/** @param {string} code */
+export function isChallenge(code) {
+  return CHALLENGE.test(code);
+}
+
 /**
  * Returns the last check in the first of these cells that has one, because a cell displays its last value.
  *

@@ -1,5 +1,5 @@
 // Works out a learner's progress from a notebook's cells. It goes by their code and ignores their ids.
-import { callIn, defines, isStub, withoutComments } from './code.mjs';
+import { callIn, defines, isChallenge, isStub, withoutComments } from './code.mjs';
 import { codeOf, isCurrent, isOldPass, joined, nameOf, verdictsIn } from './verdicts.mjs';
 /** @import { SavedCell, Verdict } from './verdicts.mjs' */
 
@@ -48,7 +48,7 @@ export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
   const grade = solution
     .flatMap(({ outputs = [] }) => outputs)
     .flatMap(({ metadata }) => metadata?.lease_lab?.grades ?? [])
-    .find(({ code }) => withoutNotes(code) === withoutNotes(present));
+    .find(({ code }) => gradedCode(code) === gradedCode(present));
 
   const results = checks.map((check) => {
     if (grade) return grade.results[check.name];
@@ -70,9 +70,9 @@ export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
   return { passed: count('passed'), failed: count('failed'), unchecked: count('unchecked') };
 }
 
-/** Leaves out the cells that are empty or have only comments. @param {string[]} code */
-function withoutNotes(code) {
-  return JSON.stringify(code.filter((each) => withoutComments(each).trim()));
+/** Leaves out the cells that can't affect a grade, which are the challenges and those without code. @param {string[]} code */
+function gradedCode(code) {
+  return JSON.stringify(code.filter((each) => withoutComments(each).trim() && !isChallenge(each)));
 }
 
 /**

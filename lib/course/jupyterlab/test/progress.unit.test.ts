@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isChallenge as isLeftOut } from '../../../grade/challenges';
 import { questions } from '../../../grade/questions';
 import { manifest } from '../../../manifest';
 import { needsShipped, shipped } from '../../../test/shipped';
+import { isChallenge } from '../lease-lab/code.mjs';
 import { passedAnswerPath, readPassedAnswer } from '../lease-lab/passed-answers.mjs';
 import { checksOf, describeProgress, progressOf, titleOf } from '../lease-lab/progress.mjs';
 import { codeOf } from '../lease-lab/verdicts.mjs';
@@ -30,6 +32,7 @@ const answered = (answer: string) => [code(STUB), code(answer), passed(CHECK, an
 const pass = passed(CHECK, RIGHT);
 const OLD_PASS = [{ data: { 'text/plain': ['✓ Right. ', 'Well done.'] }, metadata: {} }];
 const LITERAL = "await check('1.5', 'AB')";
+const CHALLENGE = "import { checkFencedJob } from '../lib';\nawait checkFencedJob(withdraw)";
 const TOKEN = 'await checkToken(mine)';
 const PUZZLE = 'findTheRace(puzzles.leaderAddress(steps))';
 
@@ -132,7 +135,21 @@ test('a saved grade decides for as long as the exercise has the code that was gr
   assert.equal(resultAfter('passed', graded), 'passed');
   assert.equal(resultAfter('failed', [code(RIGHT), pass]), 'failed');
   assert.equal(resultAfter('passed', [...graded, code(''), code('// A note.')]), 'passed');
+  assert.equal(resultAfter('passed', [...graded, code(CHALLENGE)]), 'passed');
   assert.equal(resultAfter('passed', [code("const mine = 'A';"), code(CHECK)]), 'unchecked');
+});
+
+test('the panel and the grader recognise the same cells as challenges', () => {
+  const cases = [
+    ...['checkPredictions', 'checkFencedJob', 'checkLeaseLock'].map(
+      (name) => [CHALLENGE.replaceAll('checkFencedJob', name), true] as const,
+    ),
+    [CHALLENGE.replaceAll('checkFencedJob', 'checkToken'), false],
+    [`${RIGHT}\n${CHALLENGE}`, false],
+    [`import { checkFencedJob } from '../lib';\n${RIGHT}`, false],
+  ] as const;
+  for (const [source, expected] of cases)
+    assert.deepEqual([isChallenge(source), isLeftOut({ source })], [expected, expected], source);
 });
 
 test("a pass of release 1.0.0 doesn't count if that release's grade disagrees", () => {

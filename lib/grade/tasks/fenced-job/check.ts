@@ -1,0 +1,107 @@
+// The challenge of exercise 2, in which the learner writes a whole fenced job.
+import { words } from '../../../show/words';
+import { judgeScenarios } from '../../checks/search';
+import { requireFunction, task } from '../task';
+import {
+  concurrentScenario,
+  type Job,
+  type JobScenario,
+  type Method,
+  PAUSE_MS,
+  type Script,
+  scriptedScenario,
+  type Setback,
+} from './scenario';
+
+const PAUSE: Setback = { pauseMs: PAUSE_MS };
+const RIVAL_WITHDRAWS: Setback = { ...PAUSE, rivalAmount: 30 };
+/** B can't afford this amount, so it raises the account's highest token but not the statement's. */
+const RIVAL_ONLY_READS: Setback = { ...PAUSE, rivalAmount: Infinity };
+
+const SETBACKS: Record<Method, Setback[]> = {
+  'lock.acquire': [{ fault: 'busy' }, { fault: 'error' }],
+  'lock.release': [{ fault: 'error' }],
+  'account.read': [RIVAL_WITHDRAWS, PAUSE, RIVAL_ONLY_READS],
+  'account.write': [RIVAL_WITHDRAWS, PAUSE, RIVAL_ONLY_READS],
+  'statement.write': [RIVAL_WITHDRAWS, PAUSE],
+};
+const MAX_SETBACKS = 2;
+/** For A's 50, the first balance is enough even after B's withdrawals, and the second only before. */
+const OPENING_BALANCES = [200, 50, 0];
+
+const STREAK = 1_000;
+/** Long pauses expose a job that gives up after some time, instead of after some attempts. */
+const HOUR_MS = 3_600_000;
+const LONG_PAUSE: Setback = { pauseMs: HOUR_MS };
+const SMALL_WITHDRAWAL: Setback = { ...LONG_PAUSE, rivalAmount: 1 };
+
+const STREAKS: [Method, Setback, outcome: string][] = [
+  ['lock.acquire', { ...LONG_PAUSE, fault: 'busy' }, 'returns `null`'],
+  ['lock.acquire', { ...LONG_PAUSE, fault: 'error' }, 'throws an error'],
+  ['lock.release', { fault: 'error' }, 'throws an error'],
+  ['account.read', SMALL_WITHDRAWAL, 'is rejected'],
+  ['account.write', SMALL_WITHDRAWAL, 'is rejected'],
+  ['statement.write', SMALL_WITHDRAWAL, 'is rejected'],
+];
+
+/** Checks your job for the challenge of exercise 2, and draws the first run that fails. */
+export const checkFencedJob = task<Job>(
+  [
+    'Write a loop in which each attempt acquires the lock, does the work and releases the lock. Treat an error from `acquire` in the same way as `null`.',
+    'If the account rejects a request, that request has changed nothing. However, your token is outdated, and the balance that you read may be too.',
+    'Once the account has accepted your write, you must not withdraw again. If the statement then rejects your write, who has written to the statement, and which balance did that client read?',
+  ],
+  (job) => {
+    requireFunction(job);
+    return judgeScenarios(
+      scenariosFor(job),
+      (tried) =>
+        `Your job followed the rules in ${tried} that the check tried. These included up to two pauses, refusals or errors at any points, and ${words(STREAK)} of the same kind in a row.`,
+    );
+  },
+);
+
+/** Yields the scenarios, simplest first. Each has to be searched before the next is requested. */
+function* scenariosFor(job: Job): Generator<JobScenario> {
+  yield* withFewSetbacks(job);
+  yield concurrentScenario(job, 100);
+  yield* withStreaks(job);
+}
+
+/** Places setbacks in every possible way. Each run reveals where its next setback can go. */
+function* withFewSetbacks(job: Job): Generator<JobScenario> {
+  // `placed` has the setbacks by the position of their requests.
+  const queue = OPENING_BALANCES.map((balance) => ({
+    balance,
+    placed: new Map<number, Setback>(),
+  }));
+  for (const { balance, placed } of queue) {
+    const methods: Method[] = [];
+    yield scriptedScenario(job, balance, (method, { total }) => {
+      methods[total] = method;
+      return placed.get(total);
+    });
+    if (placed.size === MAX_SETBACKS) continue;
+    for (let next = Math.max(-1, ...placed.keys()) + 1; next < methods.length; next += 1) {
+      for (const setback of SETBACKS[methods[next]])
+        queue.push({ balance, placed: new Map(placed).set(next, setback) });
+    }
+  }
+}
+
+/**
+ * Exposes a job that gives up. A job may have a second loop after its withdrawal, so each run also
+ * rejects the first write to the statement, and repeats the streak after one success.
+ */
+function* withStreaks(job: Job): Generator<JobScenario> {
+  for (const [target, setback, outcome] of STREAKS) {
+    const script: Script = (method, { ofMethod }) => {
+      if (method === target)
+        return ofMethod <= 2 * STREAK && ofMethod !== STREAK ? setback : undefined;
+      return method === 'statement.write' && ofMethod === 0 ? SMALL_WITHDRAWAL : undefined;
+    };
+    const scenario = scriptedScenario(job, 5 * STREAK, script);
+    const setting = `${scenario.setting} In this run, \`${target}\` ${outcome} up to ${words(STREAK)} times in a row.`;
+    yield { ...scenario, setting, maxSteps: 50 * STREAK };
+  }
+}
