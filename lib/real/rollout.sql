@@ -83,6 +83,9 @@ BEGIN
   RETURN lock.token;
 END $$;
 
+-- A v1 pod acquires the lock without raising the token. Until all v1 pods have been replaced, a v2 pod
+-- that calls this function after its lease has expired can therefore end a v1 pod's lease. We accept that
+-- risk, because stale writes are possible until stage 4 anyway.
 CREATE FUNCTION release_import(p_store integer, p_token bigint)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 BEGIN
