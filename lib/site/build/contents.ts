@@ -28,7 +28,7 @@ ${core.map((notebook) => sectionHeading(notebook) + row(notebook)).join('\n')}
 ${optional.length > 0 ? OPTIONAL_HEADING : ''}
 ${optional.map(row).join('\n')}
 <p class="aside">The symbols next to a title summarise a run from that lesson. A dot is a step of client A ${beads('A')} or client B ${beads('B')}, and a hatched bar ${beads('P')} is a pause. A cross ${beads('A!')} is a rejected request, a diamond ${beads('F')} is an event such as a restart, and a red ring ${beads('A*')} marks the step at which the run goes wrong.</p>
-<p class="aside">You can solve all four exercises on these pages and see your grade. Cells that need Redis, etcd, ZooKeeper, Kubernetes or several connections to PostgreSQL cannot run in a browser, so they show recorded results. To run those cells yourself, ${getCourse('')}.<br>
+<p class="aside">You can solve all four exercises on these pages and see your grade. Exercises 1 to 3 end with an optional challenge: predicting four new runs, writing a whole fenced job, and writing a lease lock. Cells that need Redis, etcd, ZooKeeper, Kubernetes or several connections to PostgreSQL cannot run in a browser, so they show recorded results. To run those cells yourself, ${getCourse('')}.<br>
 <button data-download>Download all your work</button></p>
 </main>`;
   const page = { path: 'index.html', title: 'Lease Lab', description: DESCRIPTION };

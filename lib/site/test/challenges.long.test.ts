@@ -23,6 +23,7 @@ describe('challenges on the pages', needsBrowser, () => {
 
   for (const [number, name, id, right, wrong] of [
     [1, EXERCISE_1, 'ts-challenge-predictions', '150', '110'],
+    [2, '2-a-conditional-write.html', 'ts-challenge-fenced-job', 'wait(1_000)', 'wait(10)'],
     [3, '3-three-jobs.html', 'ts-challenge-lease-lock', 'if (record.owner !== owner) return;', ''],
   ] as const) {
     test(`the challenge of exercise ${number} judges its stub, a wrong answer and ours`, async () => {
