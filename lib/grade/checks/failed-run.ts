@@ -4,14 +4,16 @@ import type { RaceShownRun, RaceStep } from '../../race/browser';
 import { raceTimeline } from '../../show/race';
 import type { Shown } from '../../show/shown';
 
-const MAX_DRAWN_STEPS = 20;
+export const MAX_DRAWN_STEPS = 20;
 /** This is enough to show how an endless run repeats itself. */
 const MAX_ENDLESS_STEPS = 12;
+
+export type PreparedRun = RaceShownRun & { title?: string };
 
 /** @param prepare chooses what the drawing shows, which by default is only the steps */
 export function drawFailedRun(
   run: RaceShownRun,
-  prepare = ({ steps }: RaceShownRun): RaceShownRun => ({ steps }),
+  prepare = ({ steps }: RaceShownRun): PreparedRun => ({ steps }),
 ): Shown {
   const shown = prepare(run);
   const maxSteps = run.failure ? MAX_DRAWN_STEPS : MAX_ENDLESS_STEPS;
@@ -21,7 +23,7 @@ export function drawFailedRun(
   const named = withNamedPauses(shown.steps);
   return raceTimeline(
     { ...shown, steps: (named ?? shown.steps).slice(0, maxSteps), failure },
-    isCut ? `The first ${maxSteps} steps of the run` : '',
+    isCut ? `The first ${maxSteps} steps of the run` : shown.title,
   );
 }
 

@@ -16,7 +16,7 @@ import {
   type RaceViews,
 } from '../../race/browser';
 import { words } from '../../show/words';
-import { drawFailedRun } from './failed-run';
+import { drawFailedRun, type PreparedRun } from './failed-run';
 import { IgnoredCalls } from './ignored-calls';
 import { oneLine, quote } from './message';
 import { failed, passed, UnreadableAnswer, type Verdict } from './question';
@@ -28,7 +28,7 @@ type Rule<Shared> = (
 ) => string | undefined | Promise<string | undefined>;
 
 type Client<Shared> = (shared: RaceHandles<Shared>, name: string, calls: IgnoredCalls) => unknown;
-type SearchOption = 'shared' | 'faults' | 'replay' | 'upTo' | 'maxOrderings' | 'maxSteps';
+type SearchOption = 'shared' | 'faults' | 'replay' | 'upTo' | 'maxOrderings' | 'maxSteps' | 'seed';
 
 /** One search, whose clients call the learner's code. */
 export interface Scenario<Shared extends RaceShared> extends Pick<
@@ -53,7 +53,7 @@ export interface Scenario<Shared extends RaceShared> extends Pick<
   /** Replaces the messages about code that `race` can't schedule or repeat. */
   messageIfUnrepeatable?: string;
   /** Chooses what the drawing of a failed run shows. By default, it shows only the steps. */
-  prepareDrawing?(run: RaceShownRun): RaceShownRun;
+  prepareDrawing?(run: RaceShownRun): PreparedRun;
 }
 
 /** This is a count instead of a time, so that a verdict doesn't depend on the machine. */
@@ -124,6 +124,7 @@ async function search<Shared extends RaceShared>(
     replay,
     upTo,
     maxSteps,
+    seed: scenario.seed,
     maxOrderings: scenario.maxOrderings ?? MAX_ORDERINGS,
     maxMs: Infinity,
     onProgress: () => {},

@@ -15,7 +15,7 @@ export type LockFault = 'busy' | 'error';
 
 const LEASE_MS = 10_000;
 
-/** The three services of one run. They report every request to the rules. */
+/** The three services of one run. They tell the rules what happens. */
 export class Bank {
   readonly rules: Rules;
   /** The requests so far, as the learner's code would describe them. */
@@ -39,6 +39,7 @@ export class Bank {
     this.rules.onAcquire(client, lease?.token, this.nowMs());
     const step = this.addStep(client, 'lock', 'acquire()', String(lease?.token ?? null));
     if (fault === 'error') fail(step);
+    if (fault === 'busy') step.reply = 'null (another client holds the lock)';
     if (!lease) return null;
     const { expiresAtMs, token } = lease;
     step.locks = [{ ...lockOf(client), change: 'acquired', expiresAtMs }];
@@ -46,7 +47,7 @@ export class Bank {
   }
 
   release(client: string, token: number, fault?: LockFault): void {
-    this.rules.onRelease(client, token);
+    if (fault === 'error') this.rules.onFailedRelease(token);
     const step = this.addStep(client, 'lock', `release(${literal(token)})`, 'done');
     if (fault === 'error') fail(step);
     const lease = this.lock.current();
@@ -56,7 +57,7 @@ export class Bank {
   }
 
   read(client: string, token: number): number | null {
-    const balance = this.fence(client, 'account', token) ? this.balances.account : null;
+    const balance = this.fence('account', token) ? this.balances.account : null;
     const step = this.addStep(client, 'account', `read(${literal(token)})`, String(balance));
     step.isRejected = balance === null;
     return balance;
@@ -64,7 +65,7 @@ export class Bank {
 
   write(withdrawal: Withdrawal, resource: Resource, token: number, balance: number): boolean {
     const { client, amount } = withdrawal;
-    const isAccepted = this.fence(client, resource, token);
+    const isAccepted = this.fence(resource, token);
     if (isAccepted && balance !== this.balances[resource]) {
       if (resource === 'account') this.rules.beforeAccountChange(client, amount, balance);
       else this.rules.beforeStatementChange(client, balance);
@@ -93,9 +94,14 @@ export class Bank {
     this.steps.push({ kind: 'pause', move: '', atMs: this.nowMs(), client, ms });
   }
 
+  /** Adds the end of a client's call to the drawing. */
+  addReturn(client: string, result: unknown): void {
+    const step = { client, request: 'returns', reply: literal(result) };
+    this.steps.push({ ...step, kind: 'request', move: '', atMs: this.nowMs() });
+  }
+
   /** Returns whether a resource accepts a token, which it then remembers. */
-  private fence(client: string, resource: Resource, token: number): boolean {
-    this.rules.onToken(client, resource, token);
+  private fence(resource: Resource, token: number): boolean {
     const isAccepted = token >= this.highestTokens[resource];
     if (isAccepted) this.highestTokens[resource] = token;
     return isAccepted;

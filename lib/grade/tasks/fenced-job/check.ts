@@ -30,25 +30,24 @@ const MAX_SETBACKS = 2;
 const OPENING_BALANCES = [200, 50, 0];
 
 const STREAK = 1_000;
-/** Long pauses expose a job that gives up after some time, instead of after some attempts. */
-const HOUR_MS = 3_600_000;
-const LONG_PAUSE: Setback = { pauseMs: HOUR_MS };
-const SMALL_WITHDRAWAL: Setback = { ...LONG_PAUSE, rivalAmount: 1 };
+/** This pause exposes a job that gives up after some time, instead of after some attempts. */
+const LONG_PAUSE_MS = 20 * 24 * 3_600_000;
+const SMALL_WITHDRAWAL: Setback = { ...PAUSE, rivalAmount: 1 };
 
 const STREAKS: [Method, Setback, outcome: string][] = [
-  ['lock.acquire', { ...LONG_PAUSE, fault: 'busy' }, 'returns `null`'],
-  ['lock.acquire', { ...LONG_PAUSE, fault: 'error' }, 'throws an error'],
-  ['lock.release', { fault: 'error' }, 'throws an error'],
-  ['account.read', SMALL_WITHDRAWAL, 'is rejected'],
-  ['account.write', SMALL_WITHDRAWAL, 'is rejected'],
-  ['statement.write', SMALL_WITHDRAWAL, 'is rejected'],
+  ['lock.acquire', { fault: 'busy' }, 'return `null`'],
+  ['lock.acquire', { fault: 'error' }, 'throw an error'],
+  ['lock.release', { fault: 'error' }, 'throw an error'],
+  ['account.read', SMALL_WITHDRAWAL, 'reject the request'],
+  ['account.write', SMALL_WITHDRAWAL, 'reject the request'],
+  ['statement.write', SMALL_WITHDRAWAL, 'reject the request'],
 ];
 
 /** Checks your job for the challenge of exercise 2, and draws the first run that fails. */
 export const checkFencedJob = task<Job>(
   [
-    'Write a loop in which each attempt acquires the lock, does the work and releases the lock. Treat an error from `acquire` in the same way as `null`.',
-    'If the account rejects a request, that request has changed nothing. However, your token is outdated, and the balance that you read may be too.',
+    'Write a loop in which each attempt acquires the lock, does the work and releases the lock. Treat an error from `acquire` in the same way as `null`, and catch errors from `release` too.',
+    'If the account rejects a request, that request has changed nothing. However, your token is out of date, and the balance may have changed since you read it.',
     'Once the account has accepted your write, you must not withdraw again. If the statement then rejects your write, who has written to the statement, and which balance did that client read?',
   ],
   (job) => {
@@ -56,7 +55,7 @@ export const checkFencedJob = task<Job>(
     return judgeScenarios(
       scenariosFor(job),
       (tried) =>
-        `Your job followed the rules in ${tried} that the check tried. These included up to two pauses, refusals or errors at any points, and ${words(STREAK)} of the same kind in a row.`,
+        `Your job followed the rules in ${tried} that the check tried. Most of them had up to two faults, such as a pause, a busy lock or an error. In a few, the same fault occurred ${words(STREAK)} times in a row.`,
     );
   },
 );
@@ -75,12 +74,14 @@ function* withFewSetbacks(job: Job): Generator<JobScenario> {
     balance,
     placed: new Map<number, Setback>(),
   }));
-  for (const { balance, placed } of queue) {
+  for (const [index, { balance, placed }] of queue.entries()) {
     const methods: Method[] = [];
-    yield scriptedScenario(job, balance, (method, { total }) => {
+    const scenario = scriptedScenario(job, balance, (method, { total }) => {
       methods[total] = method;
       return placed.get(total);
     });
+    // Each run has different random numbers, which exposes a random delay that can be too short.
+    yield { ...scenario, seed: index };
     if (placed.size === MAX_SETBACKS) continue;
     for (let next = Math.max(-1, ...placed.keys()) + 1; next < methods.length; next += 1) {
       for (const setback of SETBACKS[methods[next]])
@@ -96,12 +97,13 @@ function* withFewSetbacks(job: Job): Generator<JobScenario> {
 function* withStreaks(job: Job): Generator<JobScenario> {
   for (const [target, setback, outcome] of STREAKS) {
     const script: Script = (method, { ofMethod }) => {
-      if (method === target)
-        return ofMethod <= 2 * STREAK && ofMethod !== STREAK ? setback : undefined;
-      return method === 'statement.write' && ofMethod === 0 ? SMALL_WITHDRAWAL : undefined;
+      if (method !== target)
+        return method === 'statement.write' && ofMethod === 0 ? SMALL_WITHDRAWAL : undefined;
+      if (ofMethod === STREAK || ofMethod > 2 * STREAK) return undefined;
+      return ofMethod % STREAK === STREAK - 1 ? { ...setback, pauseMs: LONG_PAUSE_MS } : setback;
     };
     const scenario = scriptedScenario(job, 5 * STREAK, script);
-    const setting = `${scenario.setting} In this run, \`${target}\` ${outcome} up to ${words(STREAK)} times in a row.`;
+    const setting = `${scenario.setting} To find out whether your job gives up, the check makes \`${target}\` ${outcome} ${words(STREAK)} times in a row.`;
     yield { ...scenario, setting, maxSteps: 50 * STREAK };
   }
 }

@@ -12,10 +12,12 @@ export class Rules {
   /** A rule that a request has broken. */
   violation?: string;
   private wrongResult?: string;
-  /** The client of each token that has been granted, and hasn't been passed to `release`. */
-  private readonly holders = new Map<number, string>();
-  /** When each client was last refused the lock, and its longest wait between attempts so far. */
-  private readonly refusals = new Map<string, { atMs: number; longestWaitMs: number }>();
+  /** The client to which each token was granted. */
+  private readonly owners = new Map<number, string>();
+  private readonly passedToRelease = new Set<number>();
+  private readonly failedReleases = new Set<number>();
+  /** When each client was last refused the lock, and how long it had waited before that attempt. */
+  private readonly refusals = new Map<string, { atMs: number; waitedMs: number }>();
   private readonly haveWithdrawn = new Set<string>();
   private readonly pastBalances: Set<number>;
 
@@ -36,24 +38,25 @@ export class Rules {
     const refusal = this.refusals.get(client);
     const waitedMs = refusal ? atMs - refusal.atMs : 0;
     if (refusal && waitedMs < MIN_WAIT_MS) {
-      const cause =
-        refusal.longestWaitMs > MAX_DELAY_MS / 100
-          ? ' Your backoff needs an upper limit, because `setTimeout` treats any delay above about 25 days as 1 ms.'
-          : '';
+      const cause = explainShortWait(waitedMs, refusal.waitedMs);
       this.violation ??= `${client} wasn't granted the lock, and asked again after only ${waitedMs} ms instead of a second.${cause}`;
     }
-    const longestWaitMs = Math.max(waitedMs, refusal?.longestWaitMs ?? 0);
-    if (token === undefined) this.refusals.set(client, { atMs, longestWaitMs });
-    else this.holders.set(token, client);
+    if (token === undefined) this.refusals.set(client, { atMs, waitedMs });
+    else this.owners.set(token, client);
   }
 
-  onRelease(client: string, token: number): void {
-    if (this.holders.get(token) === client) this.holders.delete(token);
+  /** The rules about tokens apply when a client sends a request, and not when the request arrives. */
+  onSendingToken(client: string, recipient: Resource | 'lock', token: number): void {
+    const use = `${client} sent the token ${quoteValue(token)} to the ${recipient}`;
+    if (recipient === 'lock') this.passedToRelease.add(token);
+    else if (this.owners.get(token) !== client)
+      this.violation ??= `${use}, although it had never been granted that token.`;
+    else if (this.passedToRelease.has(token))
+      this.violation ??= `${use} after it had passed that token to \`release\`.`;
   }
 
-  onToken(client: string, resource: Resource, token: number): void {
-    if (this.holders.get(token) === client) return;
-    this.violation ??= `${client} used the ${resource} without the lock. It sent ${quoteValue(token)} as its token, which it hadn't been granted or had already passed to \`release\`.`;
+  onFailedRelease(token: number): void {
+    this.failedReleases.add(token);
   }
 
   beforeAccountChange(client: string, amount: number, balance: number): void {
@@ -85,13 +88,13 @@ export class Rules {
   }
 
   private describeChange(client: string, resource: Resource, balance: number): string {
-    return `${client} changed the ${resource} from ${this.balances[resource]} to ${mention(balance)}`;
+    return `${client} changed the ${resource}'s balance from ${this.balances[resource]} to ${mention(balance)}`;
   }
 
   /** Returns the end of a sentence about a wrong change to the account. */
   private findDamage(client: string, amount: number, balance: number): string | undefined {
     if (this.haveWithdrawn.has(client)) return `, although it had already withdrawn its ${amount}.`;
-    if (balance < 0) return ', which overdraws it.';
+    if (balance < 0) return ', which overdraws the account.';
     if (balance === this.balances.account - amount) return undefined;
     return this.pastBalances.has(balance + amount)
       ? ". It used an outdated balance, so another client's withdrawal was lost."
@@ -105,10 +108,16 @@ export class Rules {
     if (result !== this.haveWithdrawn.has(client))
       return `, but its withdrawal was ${result ? 'never made' : 'made'}.`;
     if (!result && account >= amount)
-      return `, although the balance of ${account} was enough to withdraw ${amount}.`;
+      return `, although the balance of ${account} was enough to withdraw ${amount}. Your job must never give up, and may return \`false\` only if the balance is too low.`;
     const lease = this.lock.current();
-    if (lease && this.holders.get(lease.token) === client)
+    if (lease?.holder === client && !this.failedReleases.has(lease.token))
       return ' while it still held the lock, which blocks the other clients until the lease expires.';
     return undefined;
   }
+}
+
+function explainShortWait(waitedMs: number, previousWaitMs: number): string {
+  if (previousWaitMs > MAX_DELAY_MS / 100)
+    return ' Your delay grew beyond about 25 days, and `setTimeout` treats such a long delay as 1 ms. Put an upper limit on the delay.';
+  return waitedMs === 0 ? ' Look for a missing delay, or a missing `await` before `wait`.' : '';
 }

@@ -1,10 +1,12 @@
 // Turns a learner's job into one search, in which the job is connected to a new bank for each run.
 import sortBy from 'lodash/sortBy';
 import type { RaceResource, RaceStep, Remote } from '../../../race/browser';
+import { MAX_DRAWN_STEPS } from '../../checks/failed-run';
 import type { IgnoredCalls } from '../../checks/ignored-calls';
 import type { Scenario } from '../../checks/search';
 import { direct } from '../direct';
 import { Bank, type LockFault } from './bank';
+import type { Resource } from './rules';
 
 export type Job = (services: never, amount: number) => Promise<unknown>;
 export type JobScenario = Scenario<{ bank: RaceResource<Remote<Bank>, Bank> }>;
@@ -73,41 +75,54 @@ function scenarioOf(
         await new Promise((resolve) => setTimeout(resolve, pauseMs));
       }
       if (rivalAmount) bank.runCorrectJob({ client: 'B', amount: rivalAmount });
-      // `finally` waits at once, so a missing `await` shows only on the services below.
+      // `finally` waits at once, so a missing `await` shows only on the methods below.
       return request(fault).finally(() => inProgress.delete(method));
     }
 
+    const write = (resource: Resource) => (token: number, balance: number) => {
+      bank.rules.onSendingToken(client, resource, token);
+      return send(`${resource}.write`, () => remote.write(withdrawal, resource, token, balance));
+    };
+    // A message about a missing `await` names a method by its key in this object.
+    const methods = calls.watch({
+      'lock.acquire': () => send('lock.acquire', (fault) => remote.acquire(client, fault)),
+      'lock.release'(token: number) {
+        bank.rules.onSendingToken(client, 'lock', token);
+        return send('lock.release', (fault) => remote.release(client, token, fault));
+      },
+      'account.read'(token: number) {
+        bank.rules.onSendingToken(client, 'account', token);
+        return send('account.read', () => remote.read(client, token));
+      },
+      'account.write': write('account'),
+      'statement.write': write('statement'),
+    });
     const services = {
-      lock: calls.watch({
-        acquire: () => send('lock.acquire', (fault) => remote.acquire(client, fault)),
-        release: (token: number) =>
-          send('lock.release', (fault) => remote.release(client, token, fault)),
-      }),
-      account: calls.watch({
-        read: (token: number) => send('account.read', () => remote.read(client, token)),
-        write: (token: number, balance: number) =>
-          send('account.write', () => remote.write(withdrawal, 'account', token, balance)),
-      }),
-      statement: calls.watch({
-        write: (token: number, balance: number) =>
-          send('statement.write', () => remote.write(withdrawal, 'statement', token, balance)),
-      }),
+      lock: { acquire: methods['lock.acquire'], release: methods['lock.release'] },
+      account: { read: methods['account.read'], write: methods['account.write'] },
+      statement: { write: methods['statement.write'] },
     };
     const result = await job(services as never, withdrawal.amount);
+    bank.addReturn(client, result);
     bank.rules.onReturn(client, withdrawal.amount, result, [...inProgress][0]);
   }
 
-  const amounts = clients.map((client) => `${client} has to withdraw ${AMOUNTS[client]}`);
+  const amounts = clients.map((client) => `client ${client} has to withdraw ${AMOUNTS[client]}`);
   return {
     setting: `The balance starts at ${openingBalance}, and ${amounts.join(' while ')}.`,
     shared: { bank: direct((clock) => (bank = new Bank(clock, openingBalance))) },
     clients: Object.fromEntries(clients.map((client) => [client, run])),
     invariants: { 'the rules of the challenge': () => bank.rules.violation },
     atEnd: () => bank.rules.judgeEnd(),
-    adviceIfEndless: 'Look for a retry that can never succeed, such as one with a rejected token.',
-    prepareDrawing: ({ steps }) => ({
-      steps: sortBy([...bank.steps, ...steps.filter(isPause)], 'atMs'),
-    }),
+    adviceIfEndless:
+      'Look for a retry that can never succeed, for example because it reuses a rejected token or mistakes a balance of 0 for `null`.',
+    prepareDrawing({ steps, failure }) {
+      const all = sortBy([...bank.steps, ...steps.filter(isPause)], 'atMs');
+      // The damage is at the end of a run, unless that run is endless.
+      if (!failure || all.length <= MAX_DRAWN_STEPS) return { steps: all };
+      const title = `The last ${MAX_DRAWN_STEPS} steps of the run`;
+      return { steps: all.slice(-MAX_DRAWN_STEPS), title };
+    },
   };
 }
 
