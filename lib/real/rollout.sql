@@ -2,8 +2,8 @@
 --
 --   psql --set stage=1 --file rollout.sql
 --
--- If a stage fails, you can fix the cause and run it again. A failed stage 1 may leave some of its new
--- columns behind, and any other failed stage leaves the tables and functions as they were.
+-- If a stage fails, you can fix the cause and run it again. If stage 1 fails, some new columns may
+-- remain. If any other stage fails, the tables and functions are unchanged.
 -- After stage 4, the tables have the same columns as in importer.sql.
 --
 -- The script assumes that the pods log in as `importer`, and that these two tables are in the schema
@@ -35,20 +35,20 @@ END $$;
 -- STAGE 1: SEND TOKENS. Start deploying v2 once this whole stage has succeeded.
 \if :stage_1
 
--- ALTER TABLE waits for every transaction that has used the table, including that of a frozen pod.
--- Customers' reads are blocked while ALTER TABLE waits, so we set a short timeout. The timeout has to be
--- longer than deadlock_timeout (1 s by default), because only then does PostgreSQL cancel an autovacuum.
+-- ALTER TABLE waits for every transaction that has used the table, even a frozen pod's. Customers' reads
+-- are blocked while ALTER TABLE waits, so we set a short timeout. Autovacuum can also be in the way, but
+-- PostgreSQL usually cancels it after deadlock_timeout (1 s by default), so our timeout has to be longer.
 --
 -- Each table is altered in its own transaction. Holding one table's lock while waiting for the other's
 -- would cause a deadlock with a pod that uses the tables in the opposite order.
 --
--- IF NOT EXISTS lets you repeat this stage after a failure. It would also accept an unrelated column of
--- the same name, so confirm before the first attempt that your tables have none of these columns.
+-- IF NOT EXISTS lets you repeat this stage after a failure. It also hides a clash with an existing
+-- column, so first confirm that your tables have none of these columns.
 BEGIN;
 SET LOCAL lock_timeout = '2 s';
 ALTER TABLE import_lock
   ADD IF NOT EXISTS token bigint NOT NULL DEFAULT 0,
-  ADD IF NOT EXISTS asked_at timestamptz; -- This comes from the holder's clock, so no decision may depend on it.
+  ADD IF NOT EXISTS asked_at timestamptz; -- the time of the request by the holder's clock, which may be wrong
 COMMIT;
 
 BEGIN;
@@ -83,9 +83,9 @@ BEGIN
   RETURN lock.token;
 END $$;
 
--- A v1 pod acquires the lock without raising the token. Until all v1 pods have been replaced, a v2 pod
--- that calls this function after its lease has expired can therefore end a v1 pod's lease. We accept that
--- risk, because stale writes are possible until stage 4 anyway.
+-- A v1 pod acquires the lock without raising the token. If it takes over from a v2 pod whose lease has
+-- expired, the v2 pod's token is still the latest, so a late call to release_import ends the v1 pod's
+-- lease. We accept that risk, because stale writes are possible until stage 4 anyway.
 CREATE FUNCTION release_import(p_store integer, p_token bigint)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 BEGIN
