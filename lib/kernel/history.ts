@@ -48,7 +48,8 @@ const OWN_FILE = /['"](?!\.\.\/lib\b)\./;
 
 /**
  * Remembers which cell defined each name. A value outlives the text that defined it, for example
- * when its cell is changed and no longer compiles, and this class finds such values.
+ * when its cell is changed and no longer compiles, and this class finds such values. A Jupyter
+ * console has no cells to edit, so there it finds only a name whose latest definition didn't compile.
  */
 export class History {
   /** The most recent run of each cell, with the oldest first. */

@@ -1,5 +1,9 @@
 // Stops a running cell. The worker thread calls `stopMainThread`, and the main thread prepares its
 // timers with `makeTimersStoppable`.
+//
+// Stop can't end an endless chain of rejected promises, and it waits for `execSync` to return. Stopping
+// a synchronous loop ends the kernel if the loop runs directly inside one of Node's own callbacks, or,
+// before Node 24, while `AsyncLocalStorage` or `async_hooks` is in use.
 import { on } from 'node:events';
 import { Session } from 'node:inspector';
 import { setTimeout as delay } from 'node:timers/promises';

@@ -1,4 +1,5 @@
-// The programs that some tests need and that a machine may lack.
+// The programs that some tests need and that a machine may lack. If Redis or PostgreSQL is missing,
+// many long tests fail instead of being skipped.
 import type { Browser } from 'playwright-core';
 import { findBrowser, HOW_TO_GET_A_BROWSER } from '../course/setup/browser.mjs';
 import { manifest, type ManifestEntry } from '../manifest';

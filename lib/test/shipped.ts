@@ -1,5 +1,7 @@
 // The notebooks and data files as the course shipped them. A test reads these instead of the saved
 // files, which a learner may have solved, run, damaged or committed. course/shipped.py records them.
+// `npm run make` updates that record, and a long test fails if a notebook that is staged in git doesn't
+// match it. A test is skipped if its shipped notebook is missing. Some long tests read the working tree.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';

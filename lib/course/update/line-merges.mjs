@@ -1,5 +1,8 @@
 // Reports and repairs the notebooks that a completed pull has damaged. nbgitpuller and `git pull` merge
 // line by line, which can splice a new stub into an answer without any conflict.
+//
+// A cell that has been edited since the pull isn't repaired. Damage from a stash without a conflict isn't
+// detected. After a rebase or a push, the damage is found only for as long as git's reflog lasts.
 import { join } from 'node:path';
 import { readFile, STATE, writeFile } from './files.mjs';
 import { applyChanges, hasConflictMarks } from './merge-files.mjs';

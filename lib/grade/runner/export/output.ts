@@ -21,6 +21,13 @@ export function csvRow(row: Row, ids: string[]): string {
 /**
  * Returns a notebook's line of `--json`, with control characters escaped so that it is safe to
  * print.
+ *
+ * The line is `{ notebook, error }`, or `{ notebook, points, of, questions }` with an optional
+ * `warning`. Exercise 2 adds `writtenAnswers: [{ id, text }]`, in which `text` may be `null`.
+ *
+ * Each question has an `id`, `title`, `points`, `of`, a `message` in Markdown, and a `result` of
+ * `passed`, `failed` or `not attempted`. It may also have the number of the graded `cell`, counted
+ * from 1, and a `note` if that cell may not be the intended one.
  */
 export function jsonRow(row: Row): string {
   return `${printableLine(JSON.stringify(row))}\n`;
