@@ -2,8 +2,8 @@
 --
 --   psql --set stage=1 --file rollout.sql
 --
--- If a stage fails, you can fix the cause and run it again. If stage 1 fails, some new columns may
--- remain. If any other stage fails, the tables and functions are unchanged.
+-- If a stage fails, you can fix the cause and run it again. A failed stage 1 may leave some new
+-- columns behind. If any other stage fails, the tables and functions are unchanged.
 -- After stage 4, the tables have the same columns as in importer.sql.
 --
 -- The script assumes that the pods log in as `importer`, and that these two tables are in the schema
@@ -36,11 +36,11 @@ END $$;
 \if :stage_1
 
 -- ALTER TABLE waits for every transaction that has used the table, even a frozen pod's. Customers' reads
--- are blocked while ALTER TABLE waits, so we set a short timeout. Autovacuum can also be in the way, but
--- PostgreSQL usually cancels it after deadlock_timeout (1 s by default), so our timeout has to be longer.
+-- are blocked while ALTER TABLE waits, so we set a short timeout. The timeout must still exceed
+-- deadlock_timeout (1 s by default), after which PostgreSQL usually cancels an autovacuum that blocks us.
 --
 -- Each table is altered in its own transaction. Holding one table's lock while waiting for the other's
--- would cause a deadlock with a pod that uses the tables in the opposite order.
+-- could cause a deadlock with a pod that locks the tables in the opposite order.
 --
 -- IF NOT EXISTS lets you repeat this stage after a failure. It also hides a clash with an existing
 -- column, so first confirm that your tables have none of these columns.
@@ -83,8 +83,8 @@ BEGIN
   RETURN lock.token;
 END $$;
 
--- A v1 pod acquires the lock without raising the token. If it takes over from a v2 pod whose lease has
--- expired, the v2 pod's token is still the latest, so a late call to release_import ends the v1 pod's
+-- A v1 pod acquires the lock without raising the token. If a v1 pod takes over after a v2 pod's lease has
+-- expired, the v2 pod's token still matches, so that pod's call to release_import ends the v1 pod's
 -- lease. We accept that risk, because stale writes are possible until stage 4 anyway.
 CREATE FUNCTION release_import(p_store integer, p_token bigint)
 RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$

@@ -84,6 +84,9 @@ describe('an exercise that was solved in a release', needsHistory, () => {
           same.flatMap(({ notes }) => notes),
           [],
         );
+        const challengesIn = ({ cells }: Notebook) =>
+          cells.filter(({ id }) => id?.startsWith('ts-challenge-')).length;
+        assert.equal(challengesIn(same[0].notebook), challengesIn(solutionOf(Number(number))));
         const { points, of } = await gradeOf(t, same[0].notebook);
         assert.equal(points, of);
       });

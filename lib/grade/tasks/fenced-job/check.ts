@@ -48,14 +48,14 @@ export const checkFencedJob = task<Job>(
   [
     'Write a loop in which each attempt acquires the lock, does the work and releases the lock. Treat an error from `acquire` in the same way as `null`, and catch errors from `release` too.',
     'If the account rejects a request, that request has changed nothing. However, your token is out of date, and the balance may have changed since you read it.',
-    'Once the account has accepted your write, you must not withdraw again. If the statement then rejects your write, who has written to the statement, and which balance did that client read?',
+    'Once the account has accepted your write, you must not withdraw again. If the statement then rejects your update, another client must have written to it. Did that client read the account before or after your withdrawal?',
   ],
   (job) => {
     requireFunction(job);
     return judgeScenarios(
       scenariosFor(job),
       (tried) =>
-        `Your job followed the rules in ${tried} that the check tried. Most of them had up to two faults, such as a pause, a busy lock or an error. In a few, the same fault occurred ${words(STREAK)} times in a row.`,
+        `Your job followed the rules in ${tried} that the check tried. Most orderings contained no more than two faults, such as a pause, a busy lock or an error. The rest repeated one fault ${words(STREAK)} times in a row.`,
     );
   },
 );

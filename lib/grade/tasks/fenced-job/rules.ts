@@ -39,7 +39,7 @@ export class Rules {
     const waitedMs = refusal ? atMs - refusal.atMs : 0;
     if (refusal && waitedMs < MIN_WAIT_MS) {
       const cause = explainShortWait(waitedMs, refusal.waitedMs);
-      this.violation ??= `${client} wasn't granted the lock, and asked again after only ${waitedMs} ms instead of a second.${cause}`;
+      this.violation ??= `${client} wasn't granted the lock, and asked again after only ${waitedMs} ms instead of waiting at least a second.${cause}`;
     }
     if (token === undefined) this.refusals.set(client, { atMs, waitedMs });
     else this.owners.set(token, client);
@@ -118,6 +118,6 @@ export class Rules {
 
 function explainShortWait(waitedMs: number, previousWaitMs: number): string {
   if (previousWaitMs > MAX_DELAY_MS / 100)
-    return ' Your delay grew beyond about 25 days, and `setTimeout` treats such a long delay as 1 ms. Put an upper limit on the delay.';
+    return ' This happened because `setTimeout` fires after 1 ms if it is given a delay of more than about 25 days. Put an upper limit on the delay.';
   return waitedMs === 0 ? ' Look for a missing delay, or a missing `await` before `wait`.' : '';
 }

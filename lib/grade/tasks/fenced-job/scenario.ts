@@ -109,7 +109,7 @@ function scenarioOf(
 
   const amounts = clients.map((client) => `client ${client} has to withdraw ${AMOUNTS[client]}`);
   return {
-    setting: `The balance starts at ${openingBalance}, and ${amounts.join(' while ')}.`,
+    setting: `In this run, the balance starts at ${openingBalance}, and ${amounts.join(' while ')}.`,
     shared: { bank: direct((clock) => (bank = new Bank(clock, openingBalance))) },
     clients: Object.fromEntries(clients.map((client) => [client, run])),
     invariants: { 'the rules of the challenge': () => bank.rules.violation },

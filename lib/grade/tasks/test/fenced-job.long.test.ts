@@ -220,7 +220,7 @@ const TWICE = /had already withdrawn/;
 const STALE = /ended with a balance of \d+, but the statement shows/;
 const NEVER_HAD = /statement.*never had/;
 const WRONG_REFUSAL = /returned `false`/;
-const TOO_SOON = /after only \d+ ms instead of a second/;
+const TOO_SOON = /after only \d+ ms instead of waiting at least a second/;
 const STILL_HELD = /still held the lock/;
 const THREW = /threw/;
 
