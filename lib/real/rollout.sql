@@ -35,7 +35,7 @@ END $$;
 -- STAGE 1: SEND TOKENS. Start deploying v2 once this whole stage has succeeded.
 \if :stage_1
 
--- ALTER TABLE waits for every transaction that has used the table, even a frozen pod's. Customers' reads
+-- ALTER TABLE waits for every transaction that has used the table, even a frozen pod's. Reads of that table
 -- are blocked while ALTER TABLE waits, so we set a short timeout. The timeout must still exceed
 -- deadlock_timeout (1 s by default), after which PostgreSQL usually cancels an autovacuum that blocks us.
 --
