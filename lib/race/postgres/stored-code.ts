@@ -4,6 +4,13 @@ import { parseSql } from './parser';
 import type { Session } from './session';
 import { FIND_DEFINITIONS } from './sql';
 
+/**
+ * The columns in which Prisma Migrate and Drizzle 1 record when a migration ran, in any schema. They
+ * default to the real clock, but only those tools use them. The tables of TypeORM's, Sequelize's and
+ * knex's migrations have no such default.
+ */
+const MIGRATION_TIME = /(^|\.)(_prisma_migrations\.started_at|__drizzle_migrations\.applied_at)$/;
+
 interface Definition {
   name: string;
   /** What makes the code run, in the form of `Effects.events`. */
@@ -59,7 +66,7 @@ export class StoredCode {
     return all;
   }
 
-  /** Returns the names of the definitions that are bound to the real clock. */
+  /** Returns the names of the definitions that are bound to the real clock, apart from a migration's time. */
   findRealClock(): string[] {
     const found = this.definitions.filter(
       ({ effects }) =>
@@ -67,7 +74,8 @@ export class StoredCode {
         effects.hasTimeKeyword ||
         (effects.has('pinsSearchPath') && this.reachedFrom(effects).has('callsClock')),
     );
-    return [...new Set(found.map(({ name }) => name))].sort();
+    const names = found.map(({ name }) => name).filter((name) => !MIGRATION_TIME.test(name));
+    return [...new Set(names)].sort();
   }
 
   /** Returns the names of the definitions with a trait, among those that a query can reach. */

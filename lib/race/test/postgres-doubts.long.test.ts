@@ -102,6 +102,24 @@ test('a pass names the columns that use the real clock', async (t) => {
   assert.match(result.warnings[1], NOTHING_CHANGED);
 });
 
+test("a migration tool's timestamps aren't refused, unlike those of similar tables", async (t) => {
+  t.after(() => server.query('DROP TABLE _prisma_migrations; DROP SCHEMA drizzle, app CASCADE'));
+  const stamp = 'timestamptz DEFAULT now()';
+  await server.query(`CREATE SCHEMA drizzle; CREATE SCHEMA app;
+    CREATE TABLE _prisma_migrations (started_at ${stamp});
+    CREATE TABLE app._prisma_migrations (started_at ${stamp});
+    CREATE TABLE drizzle.__drizzle_migrations (applied_at ${stamp})`);
+  const clients = { A: session(write(1, 1)), B: session(read(1)) };
+  const search = () => assertNoRace({ shared: { db: onPostgres(server.url, RESET) }, clients });
+  assert.deepEqual((await search()).warnings, []);
+  await server.query(`CREATE TABLE app.migrations (applied_at ${stamp});
+    CREATE TABLE app.my_prisma_migrations (started_at ${stamp})`);
+  await assert.rejects(
+    search(),
+    /one: app\.migrations\.applied_at, app\.my_prisma_migrations\.started_at\. /,
+  );
+});
+
 test('a failure of an optimistic lock on a timestamp names the clock as its cause', async () => {
   const schema = 'CREATE TABLE IF NOT EXISTS doc (n int, updated_at timestamptz)';
   const reset = 'DELETE FROM doc; INSERT INTO doc VALUES (0, now())';
