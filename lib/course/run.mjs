@@ -17,6 +17,7 @@ check();
 const { handOver } = await import('./commands/command.mjs');
 const { commandFor } = await import('./commands/table.mjs');
 const { compile, EVERYTHING, LIBRARY, linkTsc } = await import('./setup/compiler.mjs');
+const { adviseOnDisk, findPackageDamage, findVenvDamage } = await import('./setup/damage.mjs');
 const { HOW_TO_FREE_SPACE, isDiskFull } = await import('./setup/disk.mjs');
 const { courseEnvironment, ignoreOtherPythons } = await import('./setup/environment.mjs');
 const { writeKernelspecs } = await import('./setup/kernelspecs.mjs');
@@ -86,8 +87,14 @@ async function setUp() {
     if ([PACKAGES.npm, PACKAGES.python].every(isInstalled)) return;
     console.error('Waiting for another command that is setting up this course …');
   });
+  const damage = findPackageDamage(needsTools);
+  const advice = (damage || !isInstalled(PACKAGES.npm)) && adviseOnDisk();
+  if (advice) {
+    stopIfDiskIsFull('');
+    stop(`The course can't be set up here. To continue, ${advice}.`);
+  }
   keepOriginal();
-  const steps = await Promise.allSettled([setUpNode(), needsPython && setUpPython()]);
+  const steps = await Promise.allSettled([setUpNode(damage), needsPython && setUpPython()]);
   release();
   const failures = steps.flatMap(({ reason }) => reason?.message ?? []);
   if (failures.length === 0) return;
@@ -101,8 +108,11 @@ function stopIfDiskIsFull(message) {
   }
 }
 
-async function setUpNode() {
+/** @param {string | undefined} damage what node_modules has lost */
+async function setUpNode(damage) {
   const options = ['--no-audit', '--no-fund', '--loglevel=error'];
+  // With bin-links=false in an .npmrc, every new installation would count as damaged.
+  options.push('--bin-links');
   // NODE_ENV=production or an outer `npm pack --dry-run` would leave packages out.
   const everything = ['--include=dev', '--include=optional', '--dry-run=false'];
   const npm = async (...args) => {
@@ -115,7 +125,8 @@ async function setUpNode() {
     });
     markInstalled(PACKAGES.npm);
   };
-  if (!isInstalled(PACKAGES.npm)) {
+  if (damage || !isInstalled(PACKAGES.npm)) {
+    if (damage) console.error(`${damage}.`);
     console.error('Installing the npm packages …');
     await npm('ci', '--workspaces=false'); // The only workspace holds the maintainers' tools.
   }
@@ -132,6 +143,12 @@ async function setUpPython() {
   const { installPackages, installUv } = await import('./setup/python-packages.mjs');
   const requirements = PACKAGES.python.list;
   if (!hasPython()) {
+    const damage = findVenvDamage();
+    if (damage) {
+      console.error(`${damage}.`);
+      // The servers have the same damage. A lesson installs its server again when it needs it.
+      rmSync('.venv/conda', { recursive: true, force: true });
+    }
     console.error('Installing JupyterLab …');
     clearVenv();
     await run(findPython().program, ['-m', 'venv', '.venv']);
@@ -158,6 +175,7 @@ async function setUpPython() {
 }
 
 function hasPython() {
+  if (findVenvDamage()) return false;
   const runs = [python, uv].every((program) => spawnSync(program, ['--version']).status === 0);
   return runs && (!opensJupyterLab || hasLabModules(python));
 }

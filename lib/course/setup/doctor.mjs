@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { command } from '../commands/command.mjs';
 import { findBrowser, HOW_TO_GET_A_BROWSER } from './browser.mjs';
 import { isCompiled, LIBRARY } from './compiler.mjs';
+import { adviseOnDisk, findPackageDamage, findVenvDamage } from './damage.mjs';
 import { HOW_TO_FREE_SPACE, isDiskFull } from './disk.mjs';
 import { ignoreOtherPythons } from './environment.mjs';
 import { KERNEL_NAMES, KERNELS } from './kernelspecs.mjs';
@@ -132,12 +133,22 @@ function installation() {
   };
   const platform = otherPlatformOf(PACKAGES.npm);
   const forOtherNode = platform && `installed for ${platform}, which isn't this Node's platform`;
+  const [packageDamage, venvDamage] = [findPackageDamage(), findVenvDamage()];
+  const isUsable = hasPackages && !packageDamage;
+  const install = (!isUsable && adviseOnDisk()) || 'npm start';
   return [
-    finding('npm packages', hasPackages && 'as the lock file says', 'npm start', forOtherNode),
+    finding(
+      'npm packages',
+      isUsable && 'as the lock file says',
+      install,
+      forOtherNode || packageDamage,
+    ),
     isOutdated
       ? outdated
       : finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules')),
-    finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv/bin')),
+    venvDamage
+      ? finding('.venv', false, install, venvDamage)
+      : finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv/bin')),
     finding('kernel', hasKernels && KERNEL_NAMES.join(', '), 'npm start'),
   ];
 }

@@ -6,6 +6,7 @@ import { command, setUp } from '../commands/command.mjs';
 import { writeTemplate } from '../update/files.mjs';
 import { markInstalled, PACKAGES } from '../update/installation.mjs';
 import { compile, LIBRARY, linkTsc, TSC } from './compiler.mjs';
+import { findPackageDamage } from './damage.mjs';
 import { removeLinks } from './shared.mjs';
 
 await command({
@@ -15,7 +16,7 @@ await command({
     // The compiler has to write to lib/dist, so a copy stops using a shared installation here.
     removeLinks();
     process.env.LEASE_LAB_OWN_INSTALL = '1';
-    if (!existsSync(TSC) && !setUp('--no-python')) process.exit(1);
+    if ((!existsSync(TSC) || findPackageDamage()) && !setUp('--no-python')) process.exit(1);
     linkTsc();
     await compile(LIBRARY, (program, args) =>
       execFileSync(program, args, { stdio: ['ignore', 2, 2] }),

@@ -164,7 +164,7 @@ test('--help installs nothing for start, and no Python for grade', (t) => {
 test("offline's installation of the tools doesn't type-check a learner's experiment", (t) => {
   const course = tinyCourse(t).write({
     'lib/sim/mine.ts': 'const unused = 1; export {};',
-    '.venv/bin/python': '#!/bin/sh',
+    '.venv/bin/python': '#!/bin/sh\necho Python',
     '.venv/bin/uv': '#!/bin/sh',
     '.venv/installed-tools.txt': '',
     'lib/course/dev/tools/requirements.txt': '',

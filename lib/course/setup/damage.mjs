@@ -1,0 +1,104 @@
+// Recognises an installation whose links or execute bits were lost by a copy or a sync tool. Such a
+// tool keeps the set-up's stamps. It treats all files alike, so one link and one program are enough to
+// test, which is quick enough for every command.
+import { spawnSync } from 'node:child_process';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+
+const BIN = 'node_modules/.bin';
+const COMPILER = `node_modules/@typescript/typescript-${process.platform}-${process.arch}/lib/tsc`;
+const PYTHON = '.venv/bin/python';
+const UV = '.venv/bin/uv';
+
+/**
+ * Returns a sentence about what node_modules has lost, or `undefined` if it is usable or missing.
+ *
+ * @param {boolean} [needsTools] Only the maintainers' tools are run through npm's links. A learner's
+ *   copy works without them, and reinstalling it would destroy it if there is no network.
+ * @returns {string | undefined}
+ */
+export function findPackageDamage(needsTools) {
+  if (!existsSync('node_modules/typescript')) return undefined;
+  if (existsSync(COMPILER) && !isExecutable(COMPILER)) return lost('node_modules', 'execute bits');
+  // The set-up repairs the link `tsc` if the disk allows that, so another link stands for the rest.
+  const hasTsc = existsSync(BIN) && (isLink(`${BIN}/tsc`) || !adviseOnDisk());
+  const lacksOthers =
+    existsSync('node_modules/tslab') && !(existsSync(`${BIN}/tslab`) && isLink(`${BIN}/tslab`));
+  return !hasTsc || (needsTools && lacksOthers)
+    ? lost('node_modules', 'symbolic links')
+    : undefined;
+}
+
+/**
+ * Returns a sentence about what .venv has lost, or `undefined` if it is usable or missing.
+ *
+ * @returns {string | undefined}
+ */
+export function findVenvDamage() {
+  if (!existsSync(UV)) return undefined;
+  if (!isExecutable(UV)) return lost('.venv', 'execute bits');
+  // A copy of Python may work in place of the link. A text file with the link's target runs as a shell
+  // script and exits without an error, so only the output tells them apart.
+  const works = isLink(PYTHON) || spawnSync(PYTHON, ['--version'], { encoding: 'utf8' }).stdout;
+  return works ? undefined : lost('.venv', 'symbolic links');
+}
+
+/**
+ * Returns what the user has to do if the course's disk can't hold an installation, in which case
+ * reinstalling wouldn't help.
+ *
+ * @returns {string | undefined}
+ */
+export function adviseOnDisk() {
+  let probe;
+  let feature;
+  try {
+    // In a container, node_modules may be a disk of its own.
+    probe = mkdtempSync(existsSync('node_modules') ? 'node_modules/.probe-' : '.probe-');
+    writeFileSync(`${probe}/program`, '', { mode: 0o755 });
+    if (!isExecutable(`${probe}/program`)) feature = 'executable files';
+    else if (!canLink(`${probe}/link`)) feature = 'symbolic links';
+  } catch {
+    // The disk is full or read-only, which the set-up reports in its own way.
+  }
+  if (probe) rmSync(probe, { recursive: true, force: true });
+  return feature && `move the course to a disk that allows ${feature}, which this one doesn't`;
+}
+
+/** @param {string} directory @param {string} what */
+function lost(directory, what) {
+  return `${directory} has lost its ${what}, probably when it was copied or synced`;
+}
+
+/** @param {string} path */
+function isLink(path) {
+  return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink();
+}
+
+/** Unlike the file's mode, this also detects a disk that is mounted with `noexec`. @param {string} path */
+function isExecutable(path) {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** @param {string} path */
+function canLink(path) {
+  try {
+    symlinkSync('program', path);
+    return isLink(path);
+  } catch {
+    return false;
+  }
+}
