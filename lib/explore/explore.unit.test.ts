@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
-import { checkWorld, countByListing } from './explore';
+import { checkWorld, countByListing, exploreByMerging } from './explore';
 import type { Letters, World } from './world';
 
 const noLock = {
@@ -66,6 +66,24 @@ test('a property for the end may be false at the start, or throw before the end'
     [ok, ...properties.map((each) => each.falseOnTheWay)],
     [true, undefined, undefined],
   );
+});
+
+test('a world whose list of properties is empty does not pass', () => {
+  assert.equal(checkWorld({ ...noLock, invariants: {} }).ok, false);
+});
+
+test('states that differ only inside a Set or a Map are not merged', () => {
+  for (const collect of [(key: string) => new Set([key]), (key: string) => new Map([[key, 1]])]) {
+    const { violations } = exploreByMerging({
+      letters: { A: 1, B: 1, C: 1 },
+      start: () => ({ first: collect('nobody') }),
+      step(state, letter) {
+        if (state.first.has('nobody')) state.first = collect(letter);
+      },
+      atEnd: { 'A is not first': ({ first }) => !first.has('A') },
+    });
+    assert.equal(violations, 2n);
+  }
 });
 
 test('one name under always and sometimes is two properties', () => {
@@ -389,6 +407,17 @@ test('shared state is still rejected once earlier runs have filled it', () => {
   };
   assert.throws(() => checkWorld(world), /share their state/);
   assert.throws(() => checkWorld(world), /share their state/);
+});
+
+test('a variable outside the state is rejected even if only a later ordering sets it', () => {
+  let hasRunBA = false;
+  const world: World<{ seen: string }> = {
+    ...diary,
+    letters: { A: 1, B: 1 },
+    end: ({ seen }) => (hasRunBA ||= seen === 'BA'),
+    atEnd: { unaffected: ({ seen }) => seen === 'BA' || !hasRunBA },
+  };
+  assert.throws(() => checkWorld(world), /AB ends differently/);
 });
 
 test('a step that throws is reported with its cause and its ordering', () => {
