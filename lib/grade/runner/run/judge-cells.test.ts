@@ -62,6 +62,17 @@ test('a failure names its first cause', async () => {
   assert.match(said[4], /^failed in 8: The 8th code cell .*Cannot find name 'check'/);
 });
 
+test('the cells above and below a cell that crashes are still graded', async () => {
+  const said = await judged([
+    "const myOrdering = 'APABBAB';",
+    'process.exit(); const scenario1 = 1;',
+    "const refutation = 'AAAPBBBBA';",
+  ]);
+  assert.match(said[0], /^failed in 2/);
+  assert.match(said[4], /^passed in 1/);
+  assert.match(said[6], /^passed in 3/);
+});
+
 test('a grade locates a cell by the heading above it, and keeps its number for programs', () => {
   const text = (source: string): Cell => ({ type: 'markdown', source });
   const code = (source: string): Cell => ({ type: 'code', source });
