@@ -1,3 +1,4 @@
+// Uses a real kernel, with its type checker. `execute.unit.test.ts` has the cases that don't need one.
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -51,18 +52,6 @@ const SCENARIOS: Record<string, [cells: Cell[], lastOutput: RegExp]> = {
     [FIRST, ['a', 'const answer: string = 2;'], USE],
     HAS_ERROR,
   ],
-  'a syntax error that hides the name withdraws the earlier value': [
-    [FIRST, ['a', 'cons answer = 2;'], USE],
-    HAS_ERROR,
-  ],
-  'an exception before the definition withdraws the earlier value': [
-    [FIRST, ['a', "JSON.parse('{'); const answer = 2;"], USE],
-    HAS_ERROR,
-  ],
-  'a second definition that fails withdraws the value of the first': [
-    [FIRST, ['b', 'const answer = (;'], USE],
-    HAS_ERROR,
-  ],
   'a definition that has never compiled is reported as an error, not as unknown': [
     [['a', 'const answer: string = 2;'], USE],
     HAS_ERROR,
@@ -83,10 +72,6 @@ const SCENARIOS: Record<string, [cells: Cell[], lastOutput: RegExp]> = {
     [IMPORT, ['a', 'const answer: string = 2;'], USE],
     HAS_ERROR,
   ],
-  'an import from another module is withdrawn if its cell has an error': [
-    [IMPORT, ['a', "import { EOL as answer } from 'node:os'; const other = (;"], USE],
-    HAS_ERROR,
-  ],
   'fixing the error makes the name usable again': [
     [FIRST, ['a', 'const answer = (;'], ['a', 'const answer = 3;'], USE],
     /^3$/,
@@ -95,25 +80,7 @@ const SCENARIOS: Record<string, [cells: Cell[], lastOutput: RegExp]> = {
     [FIRST, ['b', 'const answer = (;'], ['use', 'answer', ['b']]],
     /^1$/,
   ],
-  'a renamed definition is gone': [[FIRST, ['a', 'const helper = 1;'], USE], IS_GONE],
-  'a definition that was commented out is gone': [
-    [FIRST, ['a', '// const answer = 1;'], USE],
-    IS_GONE,
-  ],
   'the definition in a deleted cell is gone': [[FIRST, ['use', 'answer', ['a']]], IS_GONE],
-  'a value from a deleted second definition is not used': [
-    [FIRST, ['b', 'const answer = 2;'], ['use', 'answer', ['b']]],
-    /^The value of answer was overwritten/,
-  ],
-  'a function is withdrawn when its helper fails': [
-    [
-      ['h', 'const helper = () => 1;'],
-      ['a', 'const answer = () => helper();'],
-      ['h', 'const helper = (;'],
-      ['use', 'answer()'],
-    ],
-    /^The cell that defines helper has an error/,
-  ],
   'a function uses its changed helper without being run again': [
     [
       ['h', 'const helper = () => 1;'],
@@ -122,29 +89,6 @@ const SCENARIOS: Record<string, [cells: Cell[], lastOutput: RegExp]> = {
       ['use', 'answer()'],
     ],
     /^2$/,
-  ],
-  'a subclass has to run again after its base class has changed': [
-    [
-      ['h', 'class helper { n = 1 }'],
-      ['a', 'class answer extends helper {}'],
-      ['h', 'class helper { n = 2 }'],
-      USE,
-    ],
-    /^The cell that defines answer last ran with an earlier version of helper/,
-  ],
-  'a computed value has to run again after an indirect input has changed': [
-    [
-      ['h', 'const helper = 1;'],
-      ['m', 'const middle = () => helper;'],
-      ['a', 'const answer = middle();'],
-      ['h', 'const helper = 2;'],
-      USE,
-    ],
-    /earlier version of helper/,
-  ],
-  'running an unchanged cell again withdraws nothing': [
-    [['h', 'const helper = 1;'], ['a', 'const answer = helper;'], ['h', 'const helper = 1;'], USE],
-    /^1$/,
   ],
   'adding an import withdraws nothing': [
     [

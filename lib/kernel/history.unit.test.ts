@@ -1,4 +1,4 @@
-// `history.long.test.ts` uses a real kernel. This case depends on when a request arrives, so it needs a fake clock.
+// `execute.unit.test.ts` runs whole cells. This case depends on when a request arrives, so it needs a fake clock.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type CellRequest, History } from './history';
