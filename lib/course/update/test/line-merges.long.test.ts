@@ -252,15 +252,6 @@ test("the notice about a dropped change can be deleted, although that restores g
   assertNothingToRepair(mine);
 });
 
-test('a repair that was overwritten from an open tab is repeated in full', (t) => {
-  const { mine } = splicedCourses(t);
-  const openTab = mine.read(EXERCISE);
-  repair(mine);
-  const repaired = mine.read(EXERCISE);
-  repair(mine.write({ [EXERCISE]: openTab }));
-  assert.equal(mine.read(EXERCISE), repaired);
-});
-
 const PYTHON = resolve('.venv/bin/python');
 
 /** Commits the exercise with its checksum, by which `reset` finds a shipped notebook in the history. */

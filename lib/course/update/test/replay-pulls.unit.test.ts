@@ -1,7 +1,7 @@
 // The rules for redoing a merge, on results that are written out here. line-merges.long.test.ts uses git.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fileOf, sourceOf } from '../notebook.mjs';
+import { checksumOf, fileOf, sourceOf } from '../notebook.mjs';
 import { replayPulls } from '../replay-pulls.mjs';
 import { notebookOf } from '../../test/scratch';
 
@@ -51,6 +51,12 @@ test("the answer survives if the learner has deleted the course's copy of a dupl
 
 test("nothing is replayed once the learner has taken the course's version", () => {
   assert.equal(replay(SPLICED, [['job', 'new\nstub']]), undefined);
+});
+
+test('nothing is replayed once the learner has reset the notebook to another release', () => {
+  const shipped = notebookOf({ job: 'newer\nstub' });
+  const reset = fileOf({ ...shipped, metadata: { lease_lab: { checksum: checksumOf(shipped) } } });
+  assert.equal(replayPulls('a.ipynb', [{ ...SIDES, result: fileWith(SPLICED) }], reset), undefined);
 });
 
 const UNREADABLE = { ...SIDES, result: { content: Buffer.from('{') } };

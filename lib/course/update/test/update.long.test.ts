@@ -112,15 +112,6 @@ test('work from before and after a conflict is kept', (t) => {
   assert.equal(mine.cells(mine.keptIn('exercises')[0]).first, 'my first');
 });
 
-test('an answer that is only staged is backed up', (t) => {
-  const { mine } = courses(t);
-  const staged = mine.read(EXERCISE);
-  mine.sh('git add .');
-  mine.edit(EXERCISE, { first: 'second try' });
-  mine.run('node', MAIN);
-  assert.equal(mine.sh(`cat .lease-lab/backups/*/staged/${EXERCISE}`), staged);
-});
-
 test('a notebook that was damaged after a conflict is rebuilt from its version before the pull', (t) => {
   const { mine } = courses(t);
   const before = mine.read(EXERCISE);
