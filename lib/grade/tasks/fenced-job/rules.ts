@@ -73,7 +73,7 @@ export class Rules {
 
   /** @param unfinished a method whose call is still in progress */
   onReturn(client: string, amount: number, result: unknown, unfinished?: string): void {
-    const problem = this.findWrongResult(client, amount, result);
+    const problem = this.findWrongResult(client, amount, result) ?? (unfinished && ' too early.');
     const cause = unfinished
       ? ` Its call to \`${unfinished}\` hadn't finished yet, so look for a missing \`await\`.`
       : '';

@@ -33,7 +33,7 @@ export async function acquire(lock: Lock, delayMs = (_failures: number) => 1000)
   }
 }
 
-const debitThen =
+export const debitThen =
   (publish: Publish): Attempt =>
   async (services, amount, token) => {
     const balance = await services.account.read(token);
