@@ -1,7 +1,7 @@
 // Tracks whether the running code was started by a cell whose outputs are hidden. Such code can
 // continue after its cell has ended, in a timer or after an `await`. AsyncLocalStorage would also
-// cover events, but before Node 24 it makes the Stop button end the kernel. What such a cell's event
-// listeners print is therefore still shown.
+// cover events, but before Node 24 it makes the Stop button end the kernel, so we don't use it. A
+// hidden cell's event listeners can therefore still print visible output.
 let isCellQuiet = false;
 /** This overrides the cell's setting while code that another cell started is running. */
 let isResumedQuiet: boolean | undefined;
