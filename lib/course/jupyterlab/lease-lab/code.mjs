@@ -25,12 +25,15 @@ export function isStub(code) {
   return withoutComments(code).includes('notAttempted()');
 }
 
-/** Matches the cells that a grade leaves out. `grade/challenges.ts` has the same rule. */
 const CHALLENGE = /^\s*import\s*\{\s*(checkPredictions|checkFencedJob|checkLeaseLock)\b[^]*\b\1\(/;
 
-/** @param {string} code */
-export function isChallenge(code) {
-  return CHALLENGE.test(code);
+/**
+ * Returns whether a grade leaves a cell out. `grade/challenges.ts` has the same rule.
+ *
+ * @param {{ id?: string, source: string }} cell
+ */
+export function isChallenge({ id, source }) {
+  return Boolean(id?.startsWith('ts-challenge-')) || CHALLENGE.test(source);
 }
 
 /**

@@ -1,4 +1,4 @@
-// Works out a learner's progress from a notebook's cells. It goes by their code and ignores their ids.
+// Works out a learner's progress from a notebook's cells. It recognises checks by their code, and not by ids.
 import { callIn, defines, isChallenge, isStub, withoutComments } from './code.mjs';
 import { codeOf, isCurrent, isOldPass, joined, nameOf, verdictsIn } from './verdicts.mjs';
 /** @import { SavedCell, Verdict } from './verdicts.mjs' */
@@ -45,10 +45,13 @@ export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
   const present = codeOf(cells);
   const verdicts = verdictsIn(cells);
   const withoutOutputs = codeOf(cells.filter(({ outputs }) => !outputs?.length));
+  const graded = cells.filter(({ id, source }) => !isChallenge({ id, source: joined(source) }));
+  // A grade from release 1.1.0 lists all cells, whereas a later one leaves out the challenge.
+  const versions = [present, codeOf(graded)].map(gradedCode);
   const grade = solution
     .flatMap(({ outputs = [] }) => outputs)
     .flatMap(({ metadata }) => metadata?.lease_lab?.grades ?? [])
-    .find(({ code }) => gradedCode(code) === gradedCode(present));
+    .find(({ code }) => versions.includes(gradedCode(code)));
 
   const results = checks.map((check) => {
     if (grade) return grade.results[check.name];
@@ -72,7 +75,9 @@ export function progressOf(checks, cells, { solution = [], kept = [] } = {}) {
 
 /** Leaves out the cells that can't affect a grade, which are the challenges and those without code. @param {string[]} code */
 function gradedCode(code) {
-  return JSON.stringify(code.filter((each) => withoutComments(each).trim() && !isChallenge(each)));
+  return JSON.stringify(
+    code.filter((each) => withoutComments(each).trim() && !isChallenge({ source: each })),
+  );
 }
 
 /**

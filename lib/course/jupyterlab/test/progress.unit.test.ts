@@ -139,6 +139,17 @@ test('a saved grade decides for as long as the exercise has the code that was gr
   assert.equal(resultAfter('passed', [code("const mine = 'A';"), code(CHECK)]), 'unchecked');
 });
 
+test("editing a challenge doesn't withdraw a grade, even if the cell no longer looks like one", () => {
+  const graded = [code(RIGHT), code(CHECK)];
+  const edited = { ...code(`// My attempt\n${CHALLENGE}`), id: 'ts-challenge-fenced-job' };
+  // A grade from release 1.1.0 lists the challenge's code too.
+  for (const listed of [graded, [...graded, edited]]) {
+    const grades = [{ exercise: '1', results: { '1.5': 'passed' }, code: codeOf(listed) }];
+    const solution = [code('', [{ metadata: { lease_lab: { grades } } }])];
+    assert.equal(resultIn(progressOf([QUESTION], [...graded, edited], { solution })), 'passed');
+  }
+});
+
 test('the panel and the grader recognise the same cells as challenges', () => {
   const cases = [
     ...['checkPredictions', 'checkFencedJob', 'checkLeaseLock'].map(
@@ -148,8 +159,12 @@ test('the panel and the grader recognise the same cells as challenges', () => {
     [`${RIGHT}\n${CHALLENGE}`, false],
     [`import { checkFencedJob } from '../lib';\n${RIGHT}`, false],
   ] as const;
-  for (const [source, expected] of cases)
-    assert.deepEqual([isChallenge(source), isLeftOut({ source })], [expected, expected], source);
+  for (const recognises of [isChallenge, isLeftOut]) {
+    for (const [source, expected] of cases) {
+      assert.equal(recognises({ source }), expected, source);
+      assert.equal(recognises({ id: 'ts-challenge-any', source }), true, source);
+    }
+  }
 });
 
 test("a pass of release 1.0.0 doesn't count if that release's grade disagrees", () => {

@@ -1,14 +1,14 @@
 // Turns a grade into the record that a solution saves with the output of `grade`.
+import { isChallenge } from '../../challenges';
 import type { Grade, Result } from '../../score';
-import { decodeText } from '../read-notebook';
-import { codeCells } from '../run/notebook';
+import { decodeText, parseNotebook, sourceOf } from '../read-notebook';
 
 /** The grade of an exercise. It holds for as long as the exercise has the same code. */
 export interface GradeRecord {
   exercise: string;
   /** The result of each question, by the question's id. */
   results: Record<string, Result>;
-  /** The trimmed source of every code cell, in order. */
+  /** The trimmed source of every code cell apart from a challenge, in order. */
   code: string[];
 }
 
@@ -22,6 +22,10 @@ export function gradesOf(exercise: string, content: Buffer, { questions }: Grade
   const own = questions.filter(({ id }) => id.startsWith(`${exercise}.`));
   if (own.length === 0) return [];
   const results = Object.fromEntries(own.map(({ id, result }) => [id, result]));
-  const code = codeCells(decodeText(content)).map((source) => source.trim());
+  const code = parseNotebook(decodeText(content))
+    .cells.filter(({ cell_type }) => cell_type === 'code')
+    .map((cell) => ({ id: cell.id, source: sourceOf(cell).trim() }))
+    .filter((cell) => !isChallenge(cell))
+    .map(({ source }) => source);
   return [{ exercise, results, code }];
 }

@@ -113,3 +113,15 @@ test('a full-width sign after a semicolon or a space is escaped like an ordinary
     assert.equal(row, `"a;'${sign}1",,, '${sign}1\r\n`);
   }
 });
+
+test("a grade's record leaves out a challenge, which can't affect the grade", () => {
+  const cells = ['ts-answer', 'ts-challenge-job'].map((id) => ({
+    id,
+    cell_type: 'code',
+    source: id,
+  }));
+  const question = { id: '1.1', title: '', result: 'passed', points: 1, of: 1 } as const;
+  const grade = { points: 1, of: 1, questions: [question] };
+  const [{ code }] = gradesOf('1', Buffer.from(JSON.stringify({ cells })), grade);
+  assert.deepEqual(code, ['ts-answer']);
+});
