@@ -27,11 +27,13 @@ export function findUnfinishedCall({ history }: Servers, endings: Endings): stri
     if (postponed)
       return `${client} returns before it calls \`${postponed}\`, so its caller can't know whether the work gets done. Finish the work before you return, or throw an error.`;
     if (!thrown || history.some((each) => each.fails && each.client === client)) continue;
-    if (thrown.slowRequest)
-      return `${client}'s call throws ${quote(thrown.error)} after it has ${describeWait(thrown.slowRequest)}. Your function has to wait for a slow request or a busy lock, however long that takes.`;
-    return history.some(({ fails }) => fails)
-      ? `${client}'s call throws ${quote(thrown.error)}, although none of its own requests has failed. One call's error must not stop other calls from working.`
-      : `${client}'s call throws ${quote(thrown.error)}, although all the servers are available.`;
+    const throws = `${client}'s call throws ${quote(thrown.error)}`;
+    // In an outage, the check also delays a client to make it start late, which isn't the cause.
+    if (history.some(({ fails }) => fails))
+      return `${throws}, although none of its own requests has failed. One call's error must not stop other calls from working.`;
+    return thrown.slowRequest
+      ? `${throws} after it has ${describeWait(thrown.slowRequest)}. Your function has to wait for a slow request or a busy lock, however long that takes.`
+      : `${throws}, although all the servers are available.`;
   }
   return undefined;
 }

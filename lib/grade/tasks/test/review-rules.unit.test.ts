@@ -27,6 +27,8 @@ function serversAfter(requests: string): Servers {
 
 const RETURNED: Ending = { result: true };
 const threwAfter = (requests: number): Ending => ({ thrown: { error: new Error(), requests } });
+const slowRequest = { method: 'get', args: ['row'], waitedMs: 5 };
+const WAITED: Ending = { thrown: { error: new Error(), requests: 1, slowRequest } };
 
 /** `finding` is a phrase of the rule's message. Without it, the rule must find nothing. */
 type Case = [requests: string, endings: Endings, finding?: RegExp];
@@ -52,6 +54,12 @@ testRule(findUnfinishedCall, {
   'a request that is not awaited': ['A get row', { A: { unawaited: 'set' } }, /in progress/],
   'a request after the return': ['A get row', { A: { postponed: 'set' } }, /before it calls/],
   'a call that throws without an outage': ['A get row', { A: threwAfter(1) }, /throws/],
+  'a call that throws after a slow request': ['A get row', { A: WAITED }, /waited 5 ms for `get/],
+  'an outage, instead of a delay, as the cause of an error': [
+    'A set row fails, B get row',
+    { B: WAITED },
+    /none of its own requests/,
+  ],
   "a call that throws because of another call's outage": [
     'A set row fails, B get row',
     { A: threwAfter(1), B: threwAfter(2) },
