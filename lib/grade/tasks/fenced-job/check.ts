@@ -44,7 +44,7 @@ const STREAKS: [Method, Setback, outcome: string][] = [
 ];
 
 /** Checks your job for the challenge of exercise 2, and draws the first run that fails. */
-export const checkFencedJob = task<Job>(
+export const checkFencedJob = task<(services: never, amount: number) => Promise<unknown>>(
   [
     'Write a loop in which each attempt acquires the lock, does the work and releases the lock. Treat an error from `acquire` in the same way as `null`, and catch errors from `release` too.',
     'If the account rejects a request, that request has changed nothing. However, your token is out of date, and the balance may have changed since you read it.',
