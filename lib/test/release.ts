@@ -15,6 +15,7 @@ export const RELEASES = {
   '0.3.0, revised': 'f881d29',
   '1.0.0': 'e05b832',
   '1.1.0': '7bb4daa',
+  '1.2.0': '0504450',
 };
 
 const COMMITS = Object.values(RELEASES);
