@@ -50,7 +50,7 @@ function opening({ name, entry }: Notebook): string {
 <h1>Lease Lab</h1>
 <p>A hands-on course on how distributed locks fail, and how to protect your data.</p>
 <figure><figcaption>An account holds 100. Client <b class="A">A</b> adds 50 and <b class="B">B</b> adds 10. Both use a lock, but the balance ends at <b>${finalBalance}</b> instead of 160.</figcaption>
-<div class="result">${typeset(drawRunOnPage({ rows: withoutTokens }))}</div></figure>
+<div class="result" translate="no">${typeset(drawRunOnPage({ rows: withoutTokens }))}</div></figure>
 <div class="begin"><p>Can you lose an update? Make the first move:</p>
 ${move('A')}${move('B')}
 <a class="start" href="${name}.html">Start lesson ${entry.number}</a></div>

@@ -36,7 +36,7 @@ function htmlOf(file: string, links: Links): string {
   if (!file.endsWith('.md')) {
     const code = file.endsWith('.ts') ? highlightedHtml(text, false) : escape(text);
     const button = isRecipe(file) ? copyButton(file) : '';
-    return `<h1>${escape(file.split('/').at(-1))}</h1>${button}<pre>\n${code}</pre>`;
+    return `<h1>${escape(file.split('/').at(-1))}</h1>${button}<pre translate="no">\n${code}</pre>`;
   }
   return new Markdown(file, links).render(text);
 }

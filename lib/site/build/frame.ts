@@ -25,7 +25,7 @@ const { GITHUB_REPOSITORY: repository } = process.env;
  */
 export function getCourse(root: string): string {
   const address = repository ? `https://github.com/${repository}` : `${root}README.html`;
-  return `<a href="${address}">get the course and run <code>npm start</code></a>`;
+  return `<a href="${address}">get the course and run <code translate="no">npm start</code></a>`;
 }
 
 export const UNSAVED_WARNING = `<p class="unsaved notice" role="alert" data-pagefind-ignore hidden>This browser’s storage is full or blocked, so your edits will be lost when you close this page. <button data-download>Download your work</button></p>`;

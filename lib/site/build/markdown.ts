@@ -33,6 +33,8 @@ export class Markdown {
     for (const element of elementsOf(fragment)) {
       this.resolveAddresses(element);
       if (/^h[1-6]$/.test(element.tagName)) this.addAnchor(element);
+      if (/^(pre|code)$/.test(element.tagName))
+        element.attrs.push({ name: 'translate', value: 'no' });
       if (element.tagName === 'table') markProseTable(element);
       if (element.tagName === 'details') markFold(element);
     }

@@ -45,7 +45,7 @@ async function content(notebook: Notebook, { links, postgresSize }: Surroundings
     code: (cell) => codeCell(cell, postgresSize),
     answer: answerCell,
     grade: () => gradeSection(notebook, postgresSize),
-    raw: ({ source }) => `<pre>${escape(source)}</pre>`,
+    raw: ({ source }) => `<pre translate="no">${escape(source)}</pre>`,
   };
   const firstOnServer = cells.find(({ needs }) => needs === 'server');
   const firstOnPostgres = cells.find(({ needs }) => needs === 'postgres');
@@ -159,7 +159,7 @@ async function codeCell(cell: Cell, postgresSize: string): Promise<string> {
       : '<span class="keys">or press Shift + Enter</span>';
   const note =
     needs === 'postgres' ? `The first run downloads PostgreSQL (${postgresSize}).` : hint;
-  const controls = `<pre class="error" data-part="error" role="alert"></pre>
+  const controls = `<pre class="error" data-part="error" role="alert" translate="no"></pre>
 <div class="controls"><button data-part="run">${question ? 'Check' : 'Run'}</button><button data-part="stop" hidden>Stop</button><span class="note" data-part="note">${note}</span>${RESET}</div>${VERSIONS}`;
   const code = highlightedHtml(source);
   const output =
@@ -238,13 +238,14 @@ function section(cell: Cell, kind: string, content: string): string {
 }
 
 const result = (html: string) =>
-  `<div class="result" data-part="result" aria-live="polite" data-pagefind-ignore>${html}</div>`;
+  `<div class="result" data-part="result" aria-live="polite" translate="no" data-pagefind-ignore>${html}</div>`;
 
 /**
  * HTML drops a line break that directly follows `<pre>`, so we add one to protect the code's own.
+ * A browser must not translate the code, because the reader's next key would save the translation.
  */
 const sheet = (code: string, below: string) =>
-  `<div class="sheet"><div class="code" data-pagefind-weight="0.2"><pre>\n${code}</pre></div><div class="below" data-pagefind-ignore>${below}</div></div>`;
+  `<div class="sheet"><div class="code" translate="no" data-pagefind-weight="0.2"><pre>\n${code}</pre></div><div class="below" data-pagefind-ignore>${below}</div></div>`;
 
 /**
  * For each notebook, the anchors of the earlier releases in page order, each with the id of its

@@ -119,6 +119,46 @@ export function testSavedWorkInFull(site: Site): void {
     assert.equal(await first(page).locator('.notice').count(), 0);
   });
 
+  test('a translator changes the text, but no code, output or saved answer', async () => {
+    const page = await openWithoutTypes(site);
+    const translatableCode = () =>
+      page
+        .locator('pre, code, .result, .cm-editor')
+        .evaluateAll((all: HTMLElement[]) =>
+          all.filter(({ translate }) => translate).map(({ outerHTML }) => outerHTML.slice(0, 60)),
+        );
+    await page.route('**/editor-*', (route) => route.abort());
+    const stub = await textOf(first(page));
+    // This stands in for a translator, which replaces every text that the page allows it to.
+    await page.evaluate(() => {
+      const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+      for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+        if (text.parentElement!.translate) text.nodeValue = text.nodeValue!.toUpperCase();
+      }
+    });
+    assert.match(await page.locator('h1').innerText(), /^EXERCISE/);
+    await first(page).getByRole('textbox').focus();
+    await page.keyboard.type(';');
+    await page.unroute('**/editor-*');
+    await page.reload();
+    assert.equal(await textOf(first(page)), `;${stub}`);
+
+    await type(first(page), '// mine');
+    await button(first(page), 'Reset').click();
+    await first(page).locator('.versions pre').waitFor({ state: 'attached' });
+    assert.deepEqual(await translatableCode(), []);
+    for (const name of [
+      'notebooks/09-redis-locks',
+      'README',
+      'lib/sim/lease.ts',
+      'index',
+      'play',
+    ]) {
+      await page.goto(site.url(`${name}.html`));
+      assert.deepEqual(await translatableCode(), [], name);
+    }
+  });
+
   test('a draft of any released cell is still shown, in its cell or at the top of the page', async () => {
     const page = await openWithoutTypes(site);
     await page.context().route('**/cell-worker.js', (route) => route.abort());

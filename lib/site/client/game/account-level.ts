@@ -58,7 +58,7 @@ export function accountLevel(rules: Game, listed?: ListedLevel): Level {
     replay: (ordering) => replay(at(ordering)),
     par: () => par(rules),
     asCode: (ordering) =>
-      `To repeat this run in a lesson, use <code>runOrdering('${ordering}', { storage: '${storage}'${escape(ownSteps)} })</code>`,
+      `To repeat this run in a lesson, use <code translate="no">runOrdering('${ordering}', { storage: '${storage}'${escape(ownSteps)} })</code>`,
     remember(ordering) {
       if (isOver(at(ordering))) rememberPlayed(at(ordering));
     },

@@ -28,7 +28,7 @@ export function drawBoard(board: Board, levels: ListedLevel[]): string {
   const isOver = isEmpty(level.moves(ordering));
   const ending = isOver ? drawEnding(level, ordering, levels, isInLesson) : undefined;
   return typeset(`
-<div class="result so-far" role="group" aria-label="The run so far" tabindex="0">${drawRunOnPage(run)}</div>
+<div class="result so-far" translate="no" role="group" aria-label="The run so far" tabindex="0">${drawRunOnPage(run)}</div>
 <p class="word">${run.beads}
 <span><button id="undo"${disabled}>Undo</button> <button id="restart"${disabled}>Restart</button></span></p>
 <div class="turn">

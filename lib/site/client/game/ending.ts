@@ -52,5 +52,5 @@ function links({ ending, lesson }: ListedLevel): string {
 }
 
 function drawReplay({ run, verdict, isSubstitute }: Replay): string {
-  return `<details class="replay"><summary>Replay ${isSubstitute ? 'an example' : 'your ordering'} with the fix</summary><div class="result">${drawRunOnPage(run)}</div><p><strong>${escape(verdict)}</strong></p></details>`;
+  return `<details class="replay"><summary>Replay ${isSubstitute ? 'an example' : 'your ordering'} with the fix</summary><div class="result" translate="no">${drawRunOnPage(run)}</div><p><strong>${escape(verdict)}</strong></p></details>`;
 }

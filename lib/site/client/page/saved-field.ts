@@ -51,7 +51,7 @@ export function showOrphans(notebook: string, editableIds: string[]): void {
     ),
   );
   for (const [id, { text, earlier = [] }] of orphans) {
-    const texts = [text, ...earlier].flatMap((each) => (each ? element('pre', {}, each) : []));
+    const texts = [text, ...earlier].flatMap((each) => (each ? codeBlock(each) : []));
     const remove = () => {
       store.set(draftKey(notebook, id), undefined);
       entry.remove();
@@ -74,7 +74,7 @@ function updateNotice(draft: Draft): HTMLElement[] {
         {},
         'The course has changed this cell since you edited it. The page still uses your version, but the surrounding text now describes this new version:',
       ),
-      element('pre', {}, draft.original),
+      codeBlock(draft.original),
       button('Keep my version', () => draft.acknowledgeUpdate()),
       button('Use the new version', () => draft.replace(draft.original)),
     ),
@@ -86,13 +86,15 @@ function earlierVersions(draft: Draft): HTMLElement[] {
   const entries = draft.earlier
     .toReversed()
     .flatMap((text) => [
-      element('pre', {}, text),
+      codeBlock(text),
       button('Restore', () => draft.replace(text)),
       deleteButton(() => draft.discard(text)),
     ]);
   const summary = element('summary', {}, `Your earlier versions (${draft.earlier.length})`);
   return [element('details', {}, summary, element('div', {}, ...entries))];
 }
+
+const codeBlock = (text: string): HTMLElement => element('pre', { translate: false }, text);
 
 const button = (label: string, onclick: () => void) => element('button', { onclick }, label);
 
