@@ -32,9 +32,11 @@ export function findPackageDamage(needsTools) {
   const hasTsc = existsSync(BIN) && (isLink(`${BIN}/tsc`) || !adviseOnDisk());
   const lacksOthers =
     existsSync('node_modules/tslab') && !(existsSync(`${BIN}/tslab`) && isLink(`${BIN}/tslab`));
-  return !hasTsc || (needsTools && lacksOthers)
-    ? lost('node_modules', 'symbolic links')
-    : undefined;
+  if (hasTsc && !(needsTools && lacksOthers)) return undefined;
+  // npm passes its settings to a script in variables, and usually writes `false` as an empty string.
+  return ['', 'false'].includes(process.env.npm_config_bin_links ?? 'true')
+    ? "node_modules lacks the links that the course needs, because npm's setting bin-links is false"
+    : lost('node_modules', 'symbolic links');
 }
 
 /**

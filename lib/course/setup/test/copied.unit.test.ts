@@ -82,6 +82,23 @@ test('`npm install` repairs the packages too', (t) => {
   assert.equal(course.read('installs'), 'ci\n');
 });
 
+test('if npm was told to create no links, the message names that setting instead of a copy', (t) => {
+  const course = installedCourse(t).write({
+    'lib/course/run.mjs': `import ${JSON.stringify(RUN)};`,
+    'package.json': '{}',
+  });
+  course.sh('git init -q');
+  // npm passes the setting to a script as an empty string, unless it came from the environment.
+  for (const value of ['', 'false']) {
+    course.env.npm_config_bin_links = value;
+    course.sh('rm -r node_modules/.bin');
+    const { status, stderr } = course.attempt('node', resolve('lib/course/setup/prepare.mjs'));
+    assert.match(stderr, /bin-links/);
+    assert.doesNotMatch(stderr, /copied or synced/);
+    assert.deepEqual([status, course.has(LINK)], [0, true]);
+  }
+});
+
 for (const [feature, patch] of Object.entries(DISKS)) {
   test(`on a disk without ${feature}, nothing is reinstalled, and the advice is to move`, (t) => {
     const course = installedCourse(t).write({ 'disk.cjs': `const fs = require('fs'); ${patch}` });
