@@ -7,6 +7,7 @@ import { readFile, STATE } from './files.mjs';
 import { isWritable, SHARED_RELEASE } from './installation.mjs';
 import { redoLineMerges } from './line-merges.mjs';
 import { applyChanges, BACKUP, mergeCourse } from './merge-files.mjs';
+import { backedUpVersion, replacedVersion } from './old-version.mjs';
 import { isClone, releasesOfCopy } from './original.mjs';
 import { rescue } from './rescue.mjs';
 import { rememberSource, resolveSource, savedSource } from './source.mjs';
@@ -92,11 +93,22 @@ function updateFrom(named) {
     record();
   });
   // The repairs may have made all the changes already, in which case they have also made backups.
-  console.log(
-    changes.length === 0 && !existsSync(BACKUP)
-      ? `The course is up to date.\n${describeSource(releases.source)}`
-      : `The course is updated. ${isSharedInstallation() ? SHARE : RESTART}\n${AFTER_AN_UPDATE}`,
-  );
+  if (changes.length === 0 && !existsSync(BACKUP)) reportUpToDate(releases.source);
+  else reportUpdated(replacedVersion(base, theirs));
+}
+
+/** @param {string} source */
+function reportUpToDate(source) {
+  console.log(`The course is up to date.\n${describeSource(source)}`);
+  const oldVersion = backedUpVersion();
+  if (oldVersion) console.log(`According to the backups, your old version was ${oldVersion}.`);
+}
+
+/** @param {string | undefined} oldVersion */
+function reportUpdated(oldVersion) {
+  const version = oldVersion ? ` Your old version was ${oldVersion}.` : '';
+  const nextStep = isSharedInstallation() ? SHARE : RESTART;
+  console.log(`The course is updated.${version} ${nextStep}\n${AFTER_AN_UPDATE}`);
 }
 
 /**

@@ -80,6 +80,16 @@ test(
   },
 );
 
+test(
+  "after an update by 1.1.0's updater, a second run names the old version",
+  needsHistory,
+  (t) => {
+    const mine = cloneReleaseWithAnswers(t, RELEASES['1.1.0']);
+    assert.match(mine.npm('update'), /The course is updated/);
+    assert.match(mine.npm('update'), /your old version was 1\.1\.0\./);
+  },
+);
+
 const ways = {
   'that has no update command': FIRST_UPDATE,
   'after stash, pull and pop': `git stash; git pull; git stash pop || true; ${UPDATE}`,

@@ -216,6 +216,33 @@ for (const [kind, commands] of Object.entries(copies)) {
   });
 }
 
+for (const [kind, commands] of Object.entries({ 'a clone': 'true', 'a zip': 'rm -rf .git' })) {
+  test(`in ${kind}, an update names the old version if it changes the version`, (t) => {
+    const { root, course } = courses(t);
+    const publish = (version: string, text: string): void => {
+      course.write({ 'package.json': JSON.stringify({ version }), 'lib/new.ts': text });
+      course.sh(`git add .; ${COMMIT}`);
+    };
+    publish('1.9.0', 'first');
+    root.sh('git clone -q course learner');
+    const learner = root.at('learner');
+    learner.sh(commands);
+    const update = (): string => learner.run('node', MAIN, '../course');
+    assert.match(update(), UP_TO_DATE);
+
+    publish('1.10.0', 'second');
+    assert.match(update(), /^The course is updated\. Your old version was 1\.9\.0\./);
+    publish('2.0.0', 'third');
+    assert.match(update(), /^The course is updated\. Your old version was 1\.10\.0\./);
+    publish('2.0.0', 'fourth');
+    assert.doesNotMatch(update(), /old version/);
+    assert.match(
+      update(),
+      /^The course is up to date\.\n.*\n.* your old version was 1\.10\.0\.\n$/,
+    );
+  });
+}
+
 const withoutHistory = {
   'an unpacked zip': 'rm -rf .git',
   'a repository with a history of its own': `rm -rf .git; git init; git add .; ${COMMIT}`,
