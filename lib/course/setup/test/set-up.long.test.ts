@@ -220,14 +220,25 @@ test('in a codespace, JupyterLab accepts the domain that GitHub names', () => {
   assert.equal(config, 'https://mine-8888.ports.example\n');
 });
 
-test("only on WSL, the browser gets JupyterLab's address instead of a file", () => {
+/** Returns JupyterLab's setting `use_redirect_file` on a platform, as Python prints it. */
+function redirectSettingOn(platform: string, wslDistribution?: string): string {
   const course = new Directory('.');
-  const printed = ['Ubuntu', undefined].map((name) => {
-    course.env.WSL_DISTRO_NAME = name;
-    const setting = "config.ServerApp.get('use_redirect_file', True)";
-    return course.run('.venv/bin/python', '-c', `${CONFIG}\nprint(${setting})`);
-  });
-  assert.deepEqual(printed, ['False\n', 'True\n']);
+  course.env.WSL_DISTRO_NAME = wslDistribution;
+  // Python's own modules read the platform when they are imported, so the loader is imported first.
+  const program = `import sys, traitlets.config.loader
+sys.platform = '${platform}'
+${CONFIG}
+print(config.ServerApp.get('use_redirect_file', True))`;
+  return course.run('.venv/bin/python', '-c', program).trim();
+}
+
+test("on WSL, unlike other Linux, the browser gets JupyterLab's address instead of a file", () => {
+  assert.equal(redirectSettingOn('linux', 'Ubuntu'), 'False');
+  assert.equal(redirectSettingOn('linux'), 'True');
+});
+
+test("on macOS, the browser gets JupyterLab's address instead of a file", () => {
+  assert.equal(redirectSettingOn('darwin'), 'False');
 });
 
 test("the course's JupyterLab turns off the extension for hubs, whose files it doesn't serve", () => {
