@@ -80,6 +80,16 @@ test('a course that was made', async (t) => {
     ]);
   });
 
+  await t.test('keeps a save that was under way during a reset', () => {
+    const clone = copy('saving');
+    clone.sh('git init; git add .; git commit -m Course');
+    clone.edit(LESSON, { answer: 'mine' });
+    // Like Jupyter, the shell writes into the file that it has opened, instead of replacing it.
+    clone.sh(`{ "${PYTHON}" "${RESET}" 01; echo late >&3; } 3>>${LESSON}`);
+    assert.equal(clone.read(LESSON), made.read(LESSON));
+    assert.match(clone.read(clone.keptIn('notebooks')[0]), /mine[^]*late/);
+  });
+
   await t.test('is reset even if the changes were committed', () => {
     const clone = copy('clone');
     clone.sh('git init; git add .; git commit -m Course');

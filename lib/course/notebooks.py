@@ -99,7 +99,11 @@ def keep_copy(file: Path) -> None:
     copy = file.with_suffix(time.strftime(".kept-%Y-%m-%d-%H%M%S.ipynb"))
     while copy.exists():
         copy = copy.with_stem(f"{copy.stem}-2")
-    shutil.copy2(file, copy)
+    try:
+        # The caller is about to replace the file. Jupyter writes in place, so a save until then reaches the link too.
+        os.link(file.resolve(), copy)
+    except OSError:  # Some disks have no links.
+        shutil.copy2(file, copy)
     print(f"Your copy is kept as {copy}.")
 
 
