@@ -1,0 +1,31 @@
+// Decides which notebook the Course panel marks as "Up next".
+
+/** @typedef {{ optional?: boolean, shortPath?: boolean, isDone: boolean, isRead: boolean }} Stop `isRead` says that the learner has reached the notebook's end, whether or not they passed its checks. */
+
+/**
+ * Returns the first unfinished notebook of the core course or, for a learner on the two-hour path,
+ * the next starred lesson. That path doesn't include the tasks, so reading a lesson is enough there.
+ *
+ * @template {Stop} Notebook @param {Notebook[]} course
+ */
+export function upNext(course) {
+  const core = course.filter(({ optional }) => !optional);
+  const nextStar = core.findIndex((notebook) => notebook.shortPath && !isVisited(notebook));
+  const isOnPath = nextStar >= 0 && followsStars(core.slice(0, nextStar));
+  return isOnPath ? core[nextStar] : core.find(({ isDone }) => !isDone);
+}
+
+/** @param {Stop} notebook */
+const isVisited = ({ isDone, isRead }) => isDone || isRead;
+
+/**
+ * Returns whether the learner skipped most of the unstarred notebooks on the way to their latest
+ * starred lesson. One extra lesson or one postponed exercise therefore doesn't change their route.
+ *
+ * @param {Stop[]} behind the notebooks before the first starred lesson that they haven't visited
+ */
+function followsStars(behind) {
+  const lastStar = behind.findLastIndex(({ shortPath }) => shortPath);
+  const unstarred = behind.slice(0, lastStar + 1).filter(({ shortPath }) => !shortPath);
+  return unstarred.filter(isVisited).length < unstarred.length / 2;
+}
