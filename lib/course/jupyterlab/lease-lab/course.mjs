@@ -1,4 +1,5 @@
 // Reads the course's files through Jupyter's server.
+import { statusOf } from './disk.mjs';
 import { passedAnswerPath, readPassedAnswer } from './passed-answers.mjs';
 /** @import { App } from './api.js' */
 /** @import { SavedCell, Verdict } from './verdicts.mjs' */
@@ -23,9 +24,15 @@ async function readText({ serviceManager }, path) {
 /** @param {App} app @param {string} path */
 const readJson = async (app, path) => JSON.parse(await readText(app, path));
 
+/** A request that got no reply says nothing about its file. @param {unknown} error */
+function ignoreUnlessOffline(error) {
+  if (error instanceof SyntaxError || statusOf(error)) return undefined;
+  throw error;
+}
+
 /** @param {App} app @param {string} path @returns {Promise<SavedCell[] | undefined>} */
 async function readCells(app, path, retries = RETRIES) {
-  const notebook = await readJson(app, path).catch(() => undefined);
+  const notebook = await readJson(app, path).catch(ignoreUnlessOffline);
   if (Array.isArray(notebook?.cells)) return notebook.cells;
   if (retries === 0) return undefined;
   await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
@@ -77,7 +84,9 @@ export class SavedWork {
 
   /** Reads the files that have changed. Calls take turns, so that an old reply can't replace a newer one. */
   refresh() {
-    return (this.#refreshing = this.#refreshing.then(() => this.#readChanges()));
+    // If the server can't be reached, the last state that we know is better than an empty course.
+    const read = () => this.#readChanges().catch(console.warn);
+    return (this.#refreshing = this.#refreshing.then(read));
   }
 
   /** Waits for the reads that are under way. */
@@ -87,7 +96,7 @@ export class SavedWork {
 
   async #readChanges() {
     const listed = await this.#list(this.#notebooks.map(directoryOf));
-    // If the server has stopped, the last state that we know is better than an empty course.
+    // A hub replies with an error to every request while the student's server is stopped.
     if (listed.size === 0) return;
     const directories = this.#notebooks.map((path) => directoryOf(passedAnswerPath(path, '')));
     const passes = await this.#list(directories.filter((path) => listed.has(path)));
@@ -100,7 +109,7 @@ export class SavedWork {
         const cells = await readCells(this.#app, path);
         this.#files.set(path, cells ? { modified, cells } : {});
       } else if (passes.has(path)) {
-        const pass = await readText(this.#app, path).then(readPassedAnswer, () => undefined);
+        const pass = await readText(this.#app, path).then(readPassedAnswer, ignoreUnlessOffline);
         this.#files.set(path, pass ? { modified, pass } : {});
       }
     });
@@ -110,11 +119,11 @@ export class SavedWork {
   /** Returns the time of each file's last change, by its path. @param {string[]} directories */
   async #list(directories) {
     const { contents } = this.#app.serviceManager;
-    const listings = await Promise.allSettled(
-      [...new Set(directories)].map((path) => contents.get(path)),
+    const listings = await Promise.all(
+      [...new Set(directories)].map((path) => contents.get(path).catch(ignoreUnlessOffline)),
     );
     const files = /** @type {{ path: string, last_modified: string }[]} */ (
-      listings.flatMap((listing) => (listing.status === 'fulfilled' ? listing.value.content : []))
+      listings.flatMap((listing) => listing?.content ?? [])
     );
     return new Map(files.map(({ path, last_modified }) => [path, last_modified]));
   }

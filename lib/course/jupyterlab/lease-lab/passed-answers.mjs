@@ -49,7 +49,7 @@ export function keepPassedAnswers({ docRegistry, serviceManager }, { NotebookAct
   forEachContext(docRegistry, (context) => {
     const { cells } = context.model.toJSON();
     const loaded = verdictsIn(cells).filter((verdict) => isCurrent(verdict, codeOf(cells)));
-    context.fileChanged.connect(() => {
+    context.saveState.connect(() => {
       for (const verdict of loaded.splice(0)) keep(context, verdict, 'only if missing');
     });
   });

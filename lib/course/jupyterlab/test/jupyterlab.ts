@@ -52,6 +52,17 @@ export class JupyterLab extends JupyterLabPage {
     await this.visit(this, '');
   }
 
+  /** Ends the server while the page stays open, and starts it again on its port after `meanwhile`. */
+  async interruptServer(meanwhile: () => Promise<void>): Promise<void> {
+    await this.stopServer();
+    try {
+      await meanwhile();
+    } finally {
+      this.address = await this.startServer(Number(new URL(this.address).port));
+    }
+    await untilListening(this.address);
+  }
+
   async stop(): Promise<void> {
     await this.browser?.close();
     await this.stopServer();
@@ -70,11 +81,11 @@ export class JupyterLab extends JupyterLabPage {
     await new Promise((ended) => this.server!.once('close', ended));
   }
 
-  private async startServer(): Promise<string> {
+  private async startServer(port?: number): Promise<string> {
     const settings = [
       '--no-browser',
       // Jupyter chooses a port before it binds it, so two that start together could choose the same.
-      `--port=${await freePort()}`,
+      `--port=${port ?? (await freePort())}`,
       '--expose-app-in-browser',
       `--ServerApp.root_dir=${this.folder}`,
     ];

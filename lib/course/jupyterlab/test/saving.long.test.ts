@@ -61,6 +61,7 @@ describe('saving in JupyterLab', needsBrowser, () => {
     });
 
   const dialog = () => lab.page.locator('.jp-Dialog');
+  const banner = () => lab.page.locator('.jp-NotebookPanel').getByRole('alert');
 
   /** Waits for the requested saves, and fails if one of them opens a dialog instead of ending. */
   async function untilSaved(): Promise<void> {
@@ -114,21 +115,19 @@ describe('saving in JupyterLab', needsBrowser, () => {
     assert.deepEqual([course.cells(file).mine, await isDirty()], ['// second', false]);
   });
 
-  test('a failed save shows one error, keeps the edit, and can be repeated', async (t) => {
+  test('a failed save shows its error, keeps the edit, and can be repeated', async (t) => {
     const file = await openNotebook(t, 'failed');
     await lab.type('mine', '// first');
     const request = await startSave(file);
-    await requestSave();
     await request.fulfill({ status: 500, json: { message: 'No space left on device' } });
-    await dialog().getByText('No space left on device').waitFor();
-    await dialog().getByRole('button').last().click();
-    await dialog().waitFor({ state: 'detached' });
     await untilSaved();
+    assert.match(await banner().innerText(), /No space left on device.*Save again/);
     assert.deepEqual([course.cells(file).mine, await isDirty()], ['// empty', true]);
 
     await requestSave();
     await untilSaved();
     assert.deepEqual([course.cells(file).mine, await isDirty()], ['// first', false]);
+    assert.equal(await banner().count(), 0);
   });
 
   for (const [answer, expected] of [
@@ -149,13 +148,39 @@ describe('saving in JupyterLab', needsBrowser, () => {
     });
   }
 
-  test('a save that fails after its tab has closed still shows its error', async (t) => {
+  test('closing a tab with Save leaves it open if that save fails', async (t) => {
     const file = await openNotebook(t, 'closed');
     await lab.type('mine', '// first');
+    await lab.page.route(`**/api/contents/${file}?*`, (route) => route.abort());
+    await closeTab('Save');
+    await banner().getByText("can't be reached").waitFor();
+    assert.equal(await isDirty(), true);
+  });
+
+  test('the server rejects a write if the file has changed since the save checked it', async (t) => {
+    const file = await openNotebook(t, 'overtaken');
+    await lab.type('mine', '// mine');
     const request = await startSave(file);
-    await closeTab('Discard');
-    await untilClosed();
-    await request.fulfill({ status: 500, json: { message: 'No space left on device' } });
-    await dialog().getByText('No space left on device').waitFor();
+    course.edit(file, { mine: '// theirs' });
+    await request.fallback();
+    await untilSaved();
+    const copy = course.keptIn('notebooks').find((path) => path.includes('overtaken'));
+    assert.equal(course.cells(file).mine, '// theirs');
+    assert.equal(course.cells(copy!).mine, '// mine');
+  });
+
+  test('of several simultaneous writes that expect one version, only one succeeds', async (t) => {
+    const file = await openNotebook(t, 'simultaneous');
+    const successes = await lab.page.evaluate(async (path) => {
+      const { contents } = window.jupyterapp.serviceManager;
+      const { content, hash } = await contents.get(path, { content: true, hash: true });
+      const writes = ['a', 'b', 'c', 'd', 'e'].map((source) => {
+        const cells = [{ ...content.cells[0], source }];
+        const model = { type: 'notebook', format: 'json', content: { ...content, cells } };
+        return contents.save(path, { ...model, expected_hash: hash }).then(() => source);
+      });
+      return (await Promise.allSettled(writes)).flatMap((write: any) => write.value ?? []);
+    }, file);
+    assert.deepEqual(successes, [course.cells(file).mine]);
   });
 });

@@ -1,0 +1,73 @@
+// Conditional writes to one file, as in lesson 08.
+import { typedIn } from './work.mjs';
+/** @import { Disk, Notebook } from './saving-ports.js' */
+
+/** A file that is replaced only if this tab has loaded, written or copied the version that it holds. */
+export class GuardedFile {
+  /** @type {Disk} */
+  #disk;
+  /** The version that this tab may replace. @type {string | undefined} */
+  #knownVersion;
+  /** The cells' text in each write that was sent after that version. @type {Set<string | undefined>} */
+  #unconfirmedWrites = new Set();
+
+  /**
+   * @param {Disk} disk
+   * @param {() => string} path returns the file's present path
+   * @param {string} [knownVersion]
+   */
+  constructor(disk, path, knownVersion) {
+    this.#disk = disk;
+    this.path = path;
+    this.#knownVersion = knownVersion;
+  }
+
+  /**
+   * Allows the next write to replace a version.
+   *
+   * @param {string | undefined} version
+   */
+  accept(version) {
+    this.#knownVersion = version;
+    this.#unconfirmedWrites.clear();
+  }
+
+  /** Returns the file, with whether somebody else has changed it, or `undefined` if it is missing. */
+  async read() {
+    const file = await this.#disk.read(this.path());
+    if (!file) return undefined;
+    if (this.#isOwnWrite(file.text)) this.accept(file.version);
+    return { ...file, isForeign: file.version !== this.#knownVersion };
+  }
+
+  /**
+   * Replaces the file and returns true, unless somebody else has changed it.
+   *
+   * @param {Notebook | string} content
+   * @returns {Promise<boolean>}
+   */
+  async write(content) {
+    const file = await this.read();
+    if (file?.isForeign) return false;
+    this.#unconfirmedWrites.add(typedIn(content));
+    const isWritten = await this.#disk.write(this.path(), content, file?.version);
+    // The file changed after our read, so we look at it again.
+    if (!isWritten) return this.write(content);
+    this.#knownVersion = undefined;
+    // This read only learns the new version. If it fails, the next read does that instead.
+    await this.read().catch(() => {});
+    return true;
+  }
+
+  /**
+   * The reply to a write has no version, and it may be lost, so we recognise our own writes by their
+   * text. On a full disk, a write can also leave the file empty.
+   *
+   * @param {string} text
+   */
+  #isOwnWrite(text) {
+    if (text === '') return this.#unconfirmedWrites.size > 0;
+    const typed = typedIn(text);
+    return typed !== undefined && this.#unconfirmedWrites.has(typed);
+  }
+}
