@@ -1,5 +1,4 @@
 // Reads the course's files through Jupyter's server.
-import { statusOf } from './disk.mjs';
 import { passedAnswerPath, readPassedAnswer } from './passed-answers.mjs';
 /** @import { App } from './api.js' */
 /** @import { SavedCell, Verdict } from './verdicts.mjs' */
@@ -26,8 +25,8 @@ const readJson = async (app, path) => JSON.parse(await readText(app, path));
 
 /** A request that got no reply says nothing about its file. @param {unknown} error */
 function ignoreUnlessOffline(error) {
-  if (error instanceof SyntaxError || statusOf(error)) return undefined;
-  throw error;
+  if (error instanceof TypeError) throw error; // `fetch` reports a network failure in this way.
+  return undefined;
 }
 
 /** @param {App} app @param {string} path @returns {Promise<SavedCell[] | undefined>} */
