@@ -13,7 +13,7 @@ export interface ManifestEntry {
   topic: string;
   /** An estimate of the time that it takes to read a lesson and run its cells, or to do an exercise. */
   minutes?: number;
-  /** An estimate of the additional time for a lesson's task and puzzles, if it has any. */
+  /** An estimate of the additional time for a lesson's task and puzzles before "Going further", if it has any. */
   taskMinutes?: number;
   /** The number of its graded questions, or of its tasks and puzzles before "Going further". */
   checks?: number;

@@ -11,11 +11,13 @@ test('at least nine core lessons have a task, which ends with its check', needsS
 });
 
 test(
-  'the manifest has a time for the task of exactly those lessons that have a task or a puzzle',
+  'the manifest has a time for the task of exactly those lessons that have a task or a puzzle before "Going further"',
   needsShipped(),
   () => {
     for (const { file, taskMinutes } of lessons) {
-      const isHandsOn = cellsOf(readNotebook(file)).some(
+      const cells = cellsOf(readNotebook(file));
+      const further = cells.findIndex(({ source }) => /^## Going further/m.test(source));
+      const isHandsOn = (further < 0 ? cells : cells.slice(0, further)).some(
         ({ isCode, source }) => isCode && /notAttempted\(|findTheRace\(/.test(source),
       );
       assert.equal(Boolean(taskMinutes), isHandsOn, file);
@@ -30,7 +32,8 @@ test(
     for (const { file } of lessons) {
       const cells = cellsOf(readNotebook(file));
       cells.forEach(({ id, source, hidesOutput }, i) => {
-        if (source.includes('**Right.**')) {
+        // The summary has no code, so its predictions have no result.
+        if (source.includes('**Right.**') && cells.some(({ isCode }) => isCode)) {
           const result = cells.slice(i).find(({ isCode }) => isCode);
           assert.ok(result?.hidesOutput, `The result after ${id} in ${file} is visible.`);
         }
