@@ -10,7 +10,10 @@ const MAX_ENDLESS_STEPS = 12;
 
 export type PreparedRun = RaceShownRun & { title?: string };
 
-/** @param prepare chooses what the drawing shows, which by default is only the steps */
+/**
+ * @param prepare chooses what the drawing shows, which by default is only the steps. It can also
+ *   replace the failure that the drawing marks.
+ */
 export function drawFailedRun(
   run: RaceShownRun,
   prepare = ({ steps }: RaceShownRun): PreparedRun => ({ steps }),
@@ -18,8 +21,9 @@ export function drawFailedRun(
   const shown = prepare(run);
   const maxSteps = run.failure ? MAX_DRAWN_STEPS : MAX_ENDLESS_STEPS;
   const isCut = shown.steps.length > maxSteps;
+  const cause = shown.failure ?? run.failure;
   // A rule at the end of a run doesn't belong to any one step, so no step is marked for it.
-  const failure = isCut || run.failure?.kind === 'atEnd' ? undefined : run.failure;
+  const failure = isCut || cause?.kind === 'atEnd' ? undefined : cause;
   const named = withNamedPauses(shown.steps);
   return raceTimeline(
     { ...shown, steps: (named ?? shown.steps).slice(0, maxSteps), failure },

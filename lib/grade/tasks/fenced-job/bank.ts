@@ -1,8 +1,8 @@
 // The lock service, the account and the statement on which exercise 2's challenge runs.
 import type { RaceClock, RaceStep } from '../../../race/browser';
 import { LeaseLockService } from '../../../sim/lease';
-import { literal } from '../../checks/message';
-import { type Resource, Rules } from './rules';
+import { Drawing, type Method, type Request } from './drawing';
+import { type Resource, Rules, type Violation } from './rules';
 
 /** A client, and the amount that it has to withdraw. */
 export interface Withdrawal {
@@ -13,31 +13,53 @@ export interface Withdrawal {
 /** `busy` stands for a holder that the run doesn't otherwise involve. */
 export type LockFault = 'busy' | 'error';
 
+/** A violation, and the step that is guilty of it. */
+type Finding = Violation & { step: RaceStep };
+
 const LEASE_MS = 10_000;
 
-/** The three services of one run. They tell the rules what happens. */
+/**
+ * The three services of one run. They tell the rules and the drawing what happens. A client first
+ * calls `send`, and passes the id of its request to the service's method when the request arrives.
+ */
 export class Bank {
   readonly rules: Rules;
-  /** The requests so far, as the learner's code would describe them. */
-  readonly steps: RaceStep[] = [];
+  readonly drawing: Drawing;
+  /** The first request that has violated a rule. It ends the run. */
+  wrongRequest?: Finding;
+  /** The first wrong return. The run continues, so that it shows any requests that arrive later. */
+  wrongReturn?: Finding;
+  /** A request's violation is reported when the request arrives, because it is drawn only then. */
+  private readonly requests: (Request & { violation?: Violation })[] = [];
+  private readonly returns = new Map<string, RaceStep>();
   private readonly lock: LeaseLockService;
   private readonly balances: Record<Resource, number>;
   private readonly highestTokens: Record<Resource, number> = { account: 0, statement: 0 };
-  private readonly nowMs: () => number;
 
   constructor(clock: RaceClock, openingBalance: number) {
     const startMs = clock.nowMs();
-    this.nowMs = () => clock.nowMs() - startMs;
-    this.lock = new LeaseLockService({ nowMs: this.nowMs }, LEASE_MS);
+    const nowMs = (): number => clock.nowMs() - startMs;
+    this.lock = new LeaseLockService({ nowMs }, LEASE_MS);
     this.balances = { account: openingBalance, statement: openingBalance };
-    this.rules = new Rules(this.balances, this.lock);
+    this.rules = new Rules(this.balances, this.lock, nowMs);
+    this.drawing = new Drawing(nowMs);
   }
 
-  acquire(client: string, fault?: LockFault): number | null {
+  /** Records that a client sends a request, and returns the request's id. */
+  send(client: string, method: Method, args: number[], delayMs?: number): number {
+    const request = { client, method, args, violation: this.judgeSending(client, method, args[0]) };
+    const step = this.returns.get(client);
+    if (step) this.wrongReturn ??= { ...this.rules.onSendingAfterReturn(client, method), step };
+    if (delayMs) this.drawing.addSlowRequest(request, delayMs);
+    return this.requests.push(request) - 1;
+  }
+
+  acquire(id: number, fault?: LockFault): number | null {
+    const { client } = this.requests[id];
     const result = fault ? undefined : this.lock.acquire(client);
     const lease = result?.kind === 'granted' ? result.lease : undefined;
-    this.rules.onAcquire(client, lease?.token, this.nowMs());
-    const step = this.addStep(client, 'lock', 'acquire()', String(lease?.token ?? null));
+    this.rules.onAcquire(client, lease?.token);
+    const step = this.addStep(id, String(lease?.token ?? null));
     if (fault === 'error') fail(step);
     if (fault === 'busy') step.reply = 'null (another client holds the lock)';
     if (!lease) return null;
@@ -46,9 +68,9 @@ export class Bank {
     return token;
   }
 
-  release(client: string, token: number, fault?: LockFault): void {
+  release(id: number, token: number, fault?: LockFault): void {
     if (fault === 'error') this.rules.onFailedRelease(token);
-    const step = this.addStep(client, 'lock', `release(${literal(token)})`, 'done');
+    const step = this.addStep(id, 'done');
     if (fault === 'error') fail(step);
     const lease = this.lock.current();
     if (!lease || lease.token !== token) return;
@@ -56,48 +78,57 @@ export class Bank {
     step.locks = [{ ...lockOf(lease.holder), change: 'ended', expiresAtMs: lease.expiresAtMs }];
   }
 
-  read(client: string, token: number): number | null {
+  read(id: number, token: number): number | null {
     const balance = this.fence('account', token) ? this.balances.account : null;
-    const step = this.addStep(client, 'account', `read(${literal(token)})`, String(balance));
-    step.isRejected = balance === null;
+    this.addStep(id, String(balance)).isRejected = balance === null;
     return balance;
   }
 
-  write(withdrawal: Withdrawal, resource: Resource, token: number, balance: number): boolean {
-    const { client, amount } = withdrawal;
+  /** @param amount what the request's client has to withdraw */
+  write(id: number, resource: Resource, token: number, balance: number, amount: number): boolean {
+    const request = this.requests[id];
     const isAccepted = this.fence(resource, token);
     if (isAccepted && balance !== this.balances[resource]) {
-      if (resource === 'account') this.rules.beforeAccountChange(client, amount, balance);
-      else this.rules.beforeStatementChange(client, balance);
+      request.violation ??=
+        resource === 'account'
+          ? this.rules.beforeAccountChange(request.client, amount, balance)
+          : this.rules.beforeStatementChange(request.client, balance);
       this.balances[resource] = balance;
     }
-    const request = `write(${literal(token)}, ${literal(balance)})`;
-    this.addStep(client, resource, request, String(isAccepted)).isRejected = !isAccepted;
+    this.addStep(id, String(isAccepted)).isRejected = !isAccepted;
     return isAccepted;
   }
 
-  /** Runs a correct job in one step. The caller has to make sure that every lease has expired. */
-  runCorrectJob(withdrawal: Withdrawal): void {
-    const { client, amount } = withdrawal;
+  /**
+   * Runs a correct job in one step. It does nothing while the lock is held, which happens if the
+   * other client has acquired the lock again without waiting for a slow request.
+   */
+  runCorrectJob({ client, amount }: Withdrawal): void {
+    if (this.lock.current()) return;
+    const send = (method: Method, ...args: number[]): number => this.send(client, method, args);
     this.rules.onNewCall(client);
-    const token = this.acquire(client)!;
-    const balance = this.read(client, token)! - amount;
+    const token = this.acquire(send('lock.acquire'))!;
+    const balance = this.read(send('account.read', token), token)! - amount;
     if (balance >= 0) {
-      this.write(withdrawal, 'account', token, balance);
-      this.write(withdrawal, 'statement', token, balance);
+      for (const resource of ['account', 'statement'] as const)
+        this.write(send(`${resource}.write`, token, balance), resource, token, balance, amount);
     }
-    this.release(client, token);
+    this.release(send('lock.release', token), token);
   }
 
-  /** Adds a pause that starts now to the drawing. */
-  addPause(client: string, ms: number): void {
-    this.steps.push({ kind: 'pause', move: '', atMs: this.nowMs(), client, ms });
+  /** @param unfinished the method of a call that is still in progress */
+  onReturn({ client, amount }: Withdrawal, result: unknown, unfinished?: Method): void {
+    const step = this.drawing.addReturn(client, result);
+    const violation = this.rules.onReturn(client, amount, result, unfinished);
+    if (violation) this.wrongReturn ??= { ...violation, step };
+    this.returns.set(client, step);
   }
 
-  /** Adds the end of a client's call to the drawing. */
-  addReturn(client: string, result: unknown): void {
-    const step = { client, request: 'returns', reply: literal(result) };
-    this.steps.push({ ...step, kind: 'request', move: '', atMs: this.nowMs() });
+  private judgeSending(client: string, method: Method, token: number): Violation | undefined {
+    if (method === 'lock.acquire') return this.rules.onSendingAcquire(client);
+    if (method === 'lock.release') return void this.rules.onSendingRelease(token);
+    const resource = method === 'statement.write' ? 'statement' : 'account';
+    return this.rules.onSendingToken(client, resource, token);
   }
 
   /** Returns whether a resource accepts a token, which it then remembers. */
@@ -107,11 +138,11 @@ export class Bank {
     return isAccepted;
   }
 
-  private addStep(client: string, resource: string, call: string, reply: string): RaceStep {
-    const request = `${resource}.${call}`;
-    const atMs = this.nowMs();
-    this.steps.push({ kind: 'request', move: client, atMs, client, resource, request, reply });
-    return this.steps.at(-1)!;
+  private addStep(id: number, reply: string): RaceStep {
+    const request = this.requests[id];
+    const step = this.drawing.addRequest(request, reply);
+    if (request.violation) this.wrongRequest ??= { ...request.violation, step };
+    return step;
   }
 }
 

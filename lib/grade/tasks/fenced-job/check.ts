@@ -2,11 +2,12 @@
 import { words } from '../../../show/words';
 import { judgeScenarios } from '../../checks/search';
 import { requireFunction, task } from '../task';
+import { LONGEST_STREAK } from './delays';
+import type { Method } from './drawing';
 import {
   concurrentScenario,
   type Job,
   type JobScenario,
-  type Method,
   PAUSE_MS,
   type Script,
   scriptedScenario,
@@ -29,12 +30,17 @@ const MAX_SETBACKS = 2;
 /** For A's 50, the first balance is enough even after B's withdrawals, and the second only before. */
 const OPENING_BALANCES = [200, 50, 0];
 
+/** This request takes longer than any timeout that a job is likely to have. */
+const SLOW_REQUEST: Setback = { pauseMs: 3_600_000 };
+
 const STREAK = 1_000;
 /** This pause exposes a job that gives up after some time, instead of after some attempts. */
 const LONG_PAUSE_MS = 20 * 24 * 3_600_000;
 const SMALL_WITHDRAWAL: Setback = { ...PAUSE, rivalAmount: 1 };
 
-const STREAKS: [Method, Setback, outcome: string][] = [
+type Streak = [target: Method, Setback, outcome: string];
+
+const STREAKS: Streak[] = [
   ['lock.acquire', { fault: 'busy' }, 'return `null`'],
   ['lock.acquire', { fault: 'error' }, 'throw an error'],
   ['lock.release', { fault: 'error' }, 'throw an error'],
@@ -55,7 +61,7 @@ export const checkFencedJob = task<(services: never, amount: number) => Promise<
     return judgeScenarios(
       scenariosFor(job),
       (tried) =>
-        `Your job followed the rules in ${tried} that the check tried. Most orderings contained no more than two faults, such as a pause, a busy lock or an error. The rest repeated one fault ${words(STREAK)} times in a row.`,
+        `Your job followed the rules in ${tried} that the check tried. Most orderings contained no more than two faults, such as a pause, a busy lock or an error. The rest repeated one fault at least ${words(STREAK)} times in a row.`,
     );
   },
 );
@@ -64,6 +70,7 @@ export const checkFencedJob = task<(services: never, amount: number) => Promise<
 function* scenariosFor(job: Job): Generator<JobScenario> {
   yield* withFewSetbacks(job);
   yield concurrentScenario(job, 100);
+  yield* withSlowRequest(job);
   yield* withStreaks(job);
 }
 
@@ -90,20 +97,47 @@ function* withFewSetbacks(job: Job): Generator<JobScenario> {
   }
 }
 
-/**
- * Exposes a job that gives up. A job may have a second loop after its withdrawal, so each run also
- * rejects the first write to the statement, and repeats the streak after one success.
- */
-function* withStreaks(job: Job): Generator<JobScenario> {
-  for (const [target, setback, outcome] of STREAKS) {
-    const script: Script = (method, { ofMethod }) => {
-      if (method !== target)
-        return method === 'statement.write' && ofMethod === 0 ? SMALL_WITHDRAWAL : undefined;
-      if (ofMethod === STREAK || ofMethod > 2 * STREAK) return undefined;
-      return ofMethod % STREAK === STREAK - 1 ? { ...setback, pauseMs: LONG_PAUSE_MS } : setback;
-    };
-    const scenario = scriptedScenario(job, 5 * STREAK, script);
-    const setting = `${scenario.setting} To find out whether your job gives up, the check makes \`${target}\` ${outcome} ${words(STREAK)} times in a row.`;
-    yield { ...scenario, setting, maxSteps: 50 * STREAK };
+/** Exposes a job that stops waiting for a reply after a timeout. */
+function* withSlowRequest(job: Job): Generator<JobScenario> {
+  for (const target of Object.keys(SETBACKS)) {
+    yield scriptedScenario(job, OPENING_BALANCES[0], (method, { ofMethod }) =>
+      method === target && ofMethod === 0 ? SLOW_REQUEST : undefined,
+    );
   }
+}
+
+/** Exposes a job that gives up, or whose delay has no maximum. */
+function* withStreaks(job: Job): Generator<JobScenario> {
+  for (const streak of STREAKS) {
+    const scenario = streakScenario(job, streak, STREAK, 'your job gives up', LONG_PAUSE_MS);
+    yield scenario;
+    // The longer streak is slow, so it is only for a delay that hasn't reached a maximum yet.
+    if (scenario.hasGrowingDelay())
+      yield streakScenario(job, streak, LONGEST_STREAK, 'your delay has a maximum');
+  }
+}
+
+/**
+ * Repeats one setback. A job may have a second loop after its withdrawal, so the run also rejects
+ * the first write to the statement, and repeats the streak after one success.
+ *
+ * @param question what the check wants to find out
+ * @param lastPauseMs a pause before the last request of each streak
+ */
+function streakScenario(
+  job: Job,
+  [target, setback, outcome]: Streak,
+  length: number,
+  question: string,
+  lastPauseMs = setback.pauseMs,
+): JobScenario {
+  const script: Script = (method, { ofMethod }) => {
+    if (method !== target)
+      return method === 'statement.write' && ofMethod === 0 ? SMALL_WITHDRAWAL : undefined;
+    if (ofMethod === length || ofMethod > 2 * length) return undefined;
+    return ofMethod % length === length - 1 ? { ...setback, pauseMs: lastPauseMs } : setback;
+  };
+  const scenario = scriptedScenario(job, 5 * STREAK, script);
+  const setting = `${scenario.setting} To find out whether ${question}, the check makes \`${target}\` ${outcome} ${words(length)} times in a row.`;
+  return { ...scenario, setting, maxSteps: 50 * length };
 }

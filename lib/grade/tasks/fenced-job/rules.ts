@@ -1,29 +1,47 @@
 // The rules of exercise 2's challenge. The challenge's text has to state every one of them.
-import { MAX_DELAY_MS } from '../../../race/core/timers';
 import type { LeaseLockService } from '../../../sim/lease';
 import { mention, quoteValue } from '../../checks/message';
+import { findMissingMaximum, findShortDelay, isGrowing } from './delays';
 
 export type Resource = 'account' | 'statement';
 
-const MIN_WAIT_MS = 1_000;
+/** The name of each rule, as the drawing quotes it. */
+const RULES = {
+  shortDelay: 'wait at least a second before retrying',
+  maximumDelay: 'the delay has a maximum',
+  ownToken: 'use only a token that acquire gave you',
+  releasedToken: "don't use a token after releasing it",
+  once: 'subtract each amount exactly once',
+  overdraft: 'never overdraw the account',
+  statement: 'the statement shows only accepted balances',
+  result: 'return whether the withdrawal was made',
+  givingUp: 'never give up',
+  heldLock: "don't return while you hold the lock",
+  replies: 'wait for all replies before you return',
+};
 
-/** Follows one run, and describes the first rule that a client breaks. */
+export interface Violation {
+  rule: string;
+  message: string;
+}
+
+/** Follows one run. A method that judges a step returns the rule that the step violates, if any. */
 export class Rules {
-  /** A rule that a request has broken. */
-  violation?: string;
-  private wrongResult?: string;
+  /** Whether a client's delay was still growing when a streak of failed calls to `acquire` ended. */
+  hasGrowingDelay = false;
   /** The client to which each token was granted. */
   private readonly owners = new Map<number, string>();
   private readonly passedToRelease = new Set<number>();
   private readonly failedReleases = new Set<number>();
-  /** When each client was last refused the lock, and how long it had waited before that attempt. */
-  private readonly refusals = new Map<string, { atMs: number; waitedMs: number }>();
+  /** When each waiting client was last refused the lock, and its delays since the first refusal. */
+  private readonly refusals = new Map<string, { atMs: number; delaysMs: number[] }>();
   private readonly haveWithdrawn = new Set<string>();
   private readonly pastBalances: Set<number>;
 
   constructor(
     private readonly balances: Readonly<Record<Resource, number>>,
     private readonly lock: Pick<LeaseLockService, 'current'>,
+    private readonly nowMs: () => number,
   ) {
     this.pastBalances = new Set([balances.account]);
   }
@@ -33,57 +51,91 @@ export class Rules {
     this.haveWithdrawn.delete(client);
   }
 
-  /** @param token is missing if the lock was busy or the request failed */
-  onAcquire(client: string, token: number | undefined, atMs: number): void {
+  /** The rules about delays apply when a client sends a request, and not when the request arrives. */
+  onSendingAcquire(client: string): Violation | undefined {
     const refusal = this.refusals.get(client);
-    const waitedMs = refusal ? atMs - refusal.atMs : 0;
-    if (refusal && waitedMs < MIN_WAIT_MS) {
-      const cause = explainShortWait(waitedMs, refusal.waitedMs);
-      this.violation ??= `${client} wasn't granted the lock, and asked again after only ${waitedMs} ms instead of waiting at least a second.${cause}`;
-    }
-    if (token === undefined) this.refusals.set(client, { atMs, waitedMs });
-    else this.owners.set(token, client);
+    if (!refusal) return undefined;
+    const { atMs, delaysMs } = refusal;
+    delaysMs.push(this.nowMs() - atMs);
+    const shortDelay = findShortDelay(client, delaysMs);
+    if (shortDelay) return { rule: RULES.shortDelay, message: shortDelay };
+    const message = findMissingMaximum(client, delaysMs);
+    return message ? { rule: RULES.maximumDelay, message } : undefined;
   }
 
-  /** The rules about tokens apply when a client sends a request, and not when the request arrives. */
-  onSendingToken(client: string, recipient: Resource | 'lock', token: number): void {
-    const use = `${client} sent the token ${quoteValue(token)} to the ${recipient}`;
-    if (recipient === 'lock') this.passedToRelease.add(token);
-    else if (this.owners.get(token) !== client)
-      this.violation ??= `${use}, although it had never been granted that token.`;
-    else if (this.passedToRelease.has(token))
-      this.violation ??= `${use} after it had passed that token to \`release\`.`;
+  /** @param token is missing if the lock was busy or the request failed */
+  onAcquire(client: string, token: number | undefined): void {
+    const delaysMs = this.refusals.get(client)?.delaysMs ?? [];
+    if (token === undefined) {
+      this.refusals.set(client, { atMs: this.nowMs(), delaysMs });
+      return;
+    }
+    this.hasGrowingDelay ||= isGrowing(delaysMs);
+    this.refusals.delete(client);
+    this.owners.set(token, client);
+  }
+
+  onSendingRelease(token: number): void {
+    this.passedToRelease.add(token);
+  }
+
+  /** The rules about tokens also apply when a client sends a request. */
+  onSendingToken(client: string, resource: Resource, token: number): Violation | undefined {
+    const isOwn = this.owners.get(token) === client;
+    if (isOwn && !this.passedToRelease.has(token)) return undefined;
+    const use = `${client} sent the token ${quoteValue(token)} to the ${resource}`;
+    return isOwn
+      ? {
+          rule: RULES.releasedToken,
+          message: `${use} after it had passed that token to \`release\`.`,
+        }
+      : { rule: RULES.ownToken, message: `${use}, although it had never been granted that token.` };
   }
 
   onFailedRelease(token: number): void {
     this.failedReleases.add(token);
   }
 
-  beforeAccountChange(client: string, amount: number, balance: number): void {
+  beforeAccountChange(client: string, amount: number, balance: number): Violation | undefined {
     const damage = this.findDamage(client, amount, balance);
-    if (damage) this.violation ??= this.describeChange(client, 'account', balance) + damage;
     this.haveWithdrawn.add(client);
     this.pastBalances.add(balance);
+    if (!damage) return undefined;
+    const [rule, ending] = damage;
+    return { rule, message: this.describeChange(client, 'account', balance) + ending };
   }
 
-  beforeStatementChange(client: string, balance: number): void {
-    if (this.pastBalances.has(balance)) return;
-    this.violation ??= `${this.describeChange(client, 'statement', balance)}, although the account has never had that balance.`;
+  beforeStatementChange(client: string, balance: number): Violation | undefined {
+    if (this.pastBalances.has(balance)) return undefined;
+    const message = `${this.describeChange(client, 'statement', balance)}, although the account has never had that balance.`;
+    return { rule: RULES.statement, message };
   }
 
-  /** @param unfinished a method whose call is still in progress */
-  onReturn(client: string, amount: number, result: unknown, unfinished?: string): void {
-    const problem = this.findWrongResult(client, amount, result) ?? (unfinished && ' too early.');
+  /** @param unfinished the method of a call that is still in progress */
+  onReturn(
+    client: string,
+    amount: number,
+    result: unknown,
+    unfinished?: string,
+  ): Violation | undefined {
+    const problem = this.findWrongResult(client, amount, result);
+    if (!problem && !unfinished) return undefined;
+    const [rule, ending] = problem ?? [RULES.replies, ' too early.'];
     const cause = unfinished
-      ? ` Its call to \`${unfinished}\` hadn't finished yet, so look for a missing \`await\`.`
+      ? ` Its call to \`${unfinished}\` hadn't finished yet, so look for a missing \`await\`, or for a timeout after which your job stops waiting for the reply.`
       : '';
-    if (problem) this.wrongResult ??= `${client} returned ${quoteValue(result)}${problem}${cause}`;
+    return { rule, message: `${client} returned ${quoteValue(result)}${ending}${cause}` };
   }
 
-  /** Returns what is wrong once all clients have finished, if anything is. */
+  onSendingAfterReturn(client: string, method: string): Violation {
+    const message = `${client} called \`${method}\` after it had returned. Your job must finish all its requests before it returns, so look for a missing \`await\`.`;
+    return { rule: RULES.replies, message };
+  }
+
+  /** Returns a message if the statement is wrong once all clients have finished. */
   judgeEnd(): string | undefined {
     const { account, statement } = this.balances;
-    if (this.wrongResult || statement === account) return this.wrongResult;
+    if (statement === account) return undefined;
     return `The account ended with a balance of ${account}, but the statement shows ${statement}.`;
   }
 
@@ -91,33 +143,35 @@ export class Rules {
     return `${client} changed the ${resource}'s balance from ${this.balances[resource]} to ${mention(balance)}`;
   }
 
-  /** Returns the end of a sentence about a wrong change to the account. */
-  private findDamage(client: string, amount: number, balance: number): string | undefined {
-    if (this.haveWithdrawn.has(client)) return `, although it had already withdrawn its ${amount}.`;
-    if (balance < 0) return ', which overdraws the account.';
+  private findDamage(client: string, amount: number, balance: number): Problem | undefined {
+    if (this.haveWithdrawn.has(client))
+      return [RULES.once, `, although it had already withdrawn its ${amount}.`];
+    if (balance < 0) return [RULES.overdraft, ', which overdraws the account.'];
     if (balance === this.balances.account - amount) return undefined;
     return this.pastBalances.has(balance + amount)
-      ? ". It used an outdated balance, so another client's withdrawal was lost."
-      : `, but it had to withdraw ${amount}.`;
+      ? [RULES.once, ". It used an outdated balance, so another client's withdrawal was lost."]
+      : [RULES.once, `, but it had to withdraw ${amount}.`];
   }
 
-  /** Returns the end of a sentence about a wrong result. */
-  private findWrongResult(client: string, amount: number, result: unknown): string | undefined {
+  private findWrongResult(client: string, amount: number, result: unknown): Problem | undefined {
     const { account } = this.balances;
-    if (typeof result !== 'boolean') return ' instead of `true` or `false`.';
+    if (typeof result !== 'boolean') return [RULES.result, ' instead of `true` or `false`.'];
     if (result !== this.haveWithdrawn.has(client))
-      return `, but its withdrawal was ${result ? 'never made' : 'made'}.`;
+      return [RULES.result, `, but its withdrawal was ${result ? 'never made' : 'made'}.`];
     if (!result && account >= amount)
-      return `, although the balance of ${account} was enough to withdraw ${amount}. Your job must never give up, and may return \`false\` only if the balance is too low.`;
+      return [
+        RULES.givingUp,
+        `, although the balance of ${account} was enough to withdraw ${amount}. Your job must never give up, and may return \`false\` only if the balance is too low.`,
+      ];
     const lease = this.lock.current();
     if (lease?.holder === client && !this.failedReleases.has(lease.token))
-      return ' while it still held the lock, which blocks the other clients until the lease expires.';
+      return [
+        RULES.heldLock,
+        ' while it still held the lock, which blocks the other clients until the lease expires.',
+      ];
     return undefined;
   }
 }
 
-function explainShortWait(waitedMs: number, previousWaitMs: number): string {
-  if (previousWaitMs > MAX_DELAY_MS / 100)
-    return ' This happened because `setTimeout` fires after 1 ms if it is given a delay of more than about 25 days. Put an upper limit on the delay.';
-  return waitedMs === 0 ? ' Look for a missing delay, or a missing `await` before `wait`.' : '';
-}
+/** A rule, and the end of a sentence about how it was violated. */
+type Problem = [rule: string, ending: string];

@@ -1,23 +1,22 @@
 // Turns a learner's job into one search, in which the job is connected to a new bank for each run.
-import sortBy from 'lodash/sortBy';
-import type { RaceResource, RaceStep, Remote } from '../../../race/browser';
-import { MAX_DRAWN_STEPS } from '../../checks/failed-run';
+import type { RaceResource, Remote } from '../../../race/browser';
 import type { IgnoredCalls } from '../../checks/ignored-calls';
 import type { Scenario } from '../../checks/search';
 import { direct } from '../direct';
 import { Bank, type LockFault } from './bank';
+import type { Method } from './drawing';
 import type { Resource } from './rules';
 
 export type Job = (services: never, amount: number) => Promise<unknown>;
-export type JobScenario = Scenario<{ bank: RaceResource<Remote<Bank>, Bank> }>;
-
-export type Method =
-  'lock.acquire' | 'lock.release' | 'account.read' | 'account.write' | 'statement.write';
+export interface JobScenario extends Scenario<{ bank: RaceResource<Remote<Bank>, Bank> }> {
+  /** Whether the job's delay was still growing at the end of a streak in the latest run. */
+  hasGrowingDelay(): boolean;
+}
 
 /** What goes wrong with one request. */
 export interface Setback {
   fault?: LockFault;
-  /** The client pauses for this long before the request arrives. */
+  /** The request takes this long to arrive, which is a pause for a client that waits for it. */
   pauseMs?: number;
   /** B tries to withdraw this amount at the end of that pause. */
   rivalAmount?: number;
@@ -59,41 +58,36 @@ function scenarioOf(
   ): Promise<void> {
     const withdrawal = { client, amount: AMOUNTS[client] };
     const counts = new Map<Method, number>();
-    const inProgress = new Set<Method>();
+    const inProgress = new Map<number, Method>();
     let total = 0;
 
     async function send<Reply>(
       method: Method,
-      request: (fault?: LockFault) => Promise<Reply>,
+      args: number[],
+      request: (id: number, fault?: LockFault) => Promise<Reply>,
     ): Promise<Reply> {
       const ofMethod = counts.get(method) ?? 0;
       counts.set(method, ofMethod + 1);
       const { fault, pauseMs, rivalAmount } = script(method, { total: total++, ofMethod }) ?? {};
-      inProgress.add(method);
-      if (pauseMs) {
-        bank.addPause(client, pauseMs);
-        await new Promise((resolve) => setTimeout(resolve, pauseMs));
-      }
+      const id = bank.send(client, method, args, pauseMs);
+      inProgress.set(id, method);
+      if (pauseMs) await new Promise((resolve) => setTimeout(resolve, pauseMs));
       if (rivalAmount) bank.runCorrectJob({ client: 'B', amount: rivalAmount });
       // `finally` waits at once, so a missing `await` shows only on the methods below.
-      return request(fault).finally(() => inProgress.delete(method));
+      return request(id, fault).finally(() => inProgress.delete(id));
     }
 
-    const write = (resource: Resource) => (token: number, balance: number) => {
-      bank.rules.onSendingToken(client, resource, token);
-      return send(`${resource}.write`, () => remote.write(withdrawal, resource, token, balance));
-    };
+    const write = (resource: Resource) => (token: number, balance: number) =>
+      send(`${resource}.write`, [token, balance], (id) =>
+        remote.write(id, resource, token, balance, withdrawal.amount),
+      );
     // A message about a missing `await` names a method by its key in this object.
     const methods = calls.watch({
-      'lock.acquire': () => send('lock.acquire', (fault) => remote.acquire(client, fault)),
-      'lock.release'(token: number) {
-        bank.rules.onSendingToken(client, 'lock', token);
-        return send('lock.release', (fault) => remote.release(client, token, fault));
-      },
-      'account.read'(token: number) {
-        bank.rules.onSendingToken(client, 'account', token);
-        return send('account.read', () => remote.read(client, token));
-      },
+      'lock.acquire': () => send('lock.acquire', [], (id, fault) => remote.acquire(id, fault)),
+      'lock.release': (token: number) =>
+        send('lock.release', [token], (id, fault) => remote.release(id, token, fault)),
+      'account.read': (token: number) =>
+        send('account.read', [token], (id) => remote.read(id, token)),
       'account.write': write('account'),
       'statement.write': write('statement'),
     });
@@ -103,8 +97,7 @@ function scenarioOf(
       statement: { write: methods['statement.write'] },
     };
     const result = await job(services as never, withdrawal.amount);
-    bank.addReturn(client, result);
-    bank.rules.onReturn(client, withdrawal.amount, result, [...inProgress][0]);
+    bank.onReturn(withdrawal, result, [...inProgress.values()][0]);
   }
 
   const amounts = clients.map((client) => `client ${client} has to withdraw ${AMOUNTS[client]}`);
@@ -112,18 +105,12 @@ function scenarioOf(
     setting: `In this run, the balance starts at ${openingBalance}, and ${amounts.join(' while ')}.`,
     shared: { bank: direct((clock) => (bank = new Bank(clock, openingBalance))) },
     clients: Object.fromEntries(clients.map((client) => [client, run])),
-    invariants: { 'the rules of the challenge': () => bank.rules.violation },
-    atEnd: () => bank.rules.judgeEnd(),
+    // One invariant is faster than one for each rule. The drawing names the rule instead.
+    invariants: { 'no request violates a rule': () => bank.wrongRequest?.message },
+    atEnd: () => bank.wrongReturn?.message ?? bank.rules.judgeEnd(),
     adviceIfEndless:
       'Look for a retry that can never succeed, for example because it reuses a rejected token or mistakes a balance of 0 for `null`.',
-    prepareDrawing({ steps, failure }) {
-      const all = sortBy([...bank.steps, ...steps.filter(isPause)], 'atMs');
-      // The damage is at the end of a run, unless that run is endless.
-      if (!failure || all.length <= MAX_DRAWN_STEPS) return { steps: all };
-      const title = `The last ${MAX_DRAWN_STEPS} steps of the run`;
-      return { steps: all.slice(-MAX_DRAWN_STEPS), title };
-    },
+    prepareDrawing: (failed) => bank.drawing.prepare(failed, bank.wrongRequest ?? bank.wrongReturn),
+    hasGrowingDelay: () => bank.rules.hasGrowingDelay,
   };
 }
-
-const isPause = ({ kind }: RaceStep): boolean => kind === 'pause';

@@ -1,5 +1,5 @@
-// Answers to exercise 2's challenge. They are model-labelled, and were written from the challenge's
-// text without reading its check.
+// Answers to exercise 2's challenge. They are model-labelled. Apart from those about timeouts and
+// the maximum delay, they were written from the challenge's text without reading its check.
 
 export interface Services {
   lock: { acquire(): Promise<number | null>; release(token: number): Promise<void> };
@@ -16,7 +16,7 @@ type Attempt = (services: Services, amount: number, token: number) => Promise<bo
 /** The work done after the account has accepted the new balance. */
 type Publish = (services: Services, token: number, balance: number) => Promise<boolean | null>;
 
-const wait = (ms: number) => new Promise((done) => setTimeout(done, ms));
+export const wait = (ms: number) => new Promise((done) => setTimeout(done, ms));
 const tryAcquire = (lock: Lock) => lock.acquire().catch(() => null);
 const tryRelease = (lock: Lock, token: number) => lock.release(token).catch(() => {});
 const released = (lock: Lock, token: number) =>
@@ -94,6 +94,15 @@ const writeBoth: Publish = async (services, token, balance) =>
 const copyBalance = afterRead(
   async ({ statement }, _, token, balance) => (await statement.write(token, balance)) || null,
 );
+
+const withDelay = (delayMs: (failures: number) => number): Withdraw =>
+  job(attempt, { take: (lock) => acquire(lock, delayMs) });
+
+/** Sends a request again if it has no reply after the timeout, and ignores the first reply. */
+async function resend<Reply>(request: () => Promise<Reply>, timeoutMs = 5000): Promise<Reply> {
+  const first = await Promise.race([request().then((reply) => ({ reply })), wait(timeoutMs)]);
+  return first ? (first as { reply: Reply }).reply : request();
+}
 
 export const right: Record<string, Withdraw> = {
   // These answers make the usual requests, and differ only in their control flow and their delays.
@@ -215,6 +224,7 @@ const NEVER_HAD = /statement.*never had/;
 const WRONG_REFUSAL = /returned `false`/;
 const TOO_SOON = /after only \d+ ms instead of waiting at least a second/;
 const STILL_HELD = /still held the lock/;
+const ABANDONED = (method: string) => new RegExp(`too early. Its call to \`${method}\`.*timeout`);
 const THREW = /threw/;
 
 export const wrong: Record<string, [Withdraw, RegExp]> = {
@@ -437,6 +447,10 @@ export const wrong: Record<string, [Withdraw, RegExp]> = {
     }),
     TOO_SOON,
   ],
+  'a delay that grows by a second after each failure': [
+    withDelay((n) => 1000 * (n + 1)),
+    /delay kept growing.*Set a maximum delay/,
+  ],
   'releasing before writing the statement': [
     job(
       debitThen((services, token, balance) =>
@@ -463,5 +477,29 @@ export const wrong: Record<string, [Withdraw, RegExp]> = {
   'not awaiting the release': [
     job(attempt, { end: async (lock, token) => void tryRelease(lock, token) }),
     /still held the lock.*missing `await`/,
+  ],
+
+  // These answers return before they have all their replies.
+  'resending the statement after a timeout': [
+    job(debitThen((...args) => resend(() => publish(...args)))),
+    ABANDONED('statement.write'),
+  ],
+  'resending a read after a timeout': [
+    (services, amount) => {
+      const read = (token: number) => resend(() => services.account.read(token));
+      return job(attempt)({ ...services, account: { ...services.account, read } }, amount);
+    },
+    ABANDONED('account.read'),
+  ],
+  'resending the release after a timeout of a minute': [
+    job(attempt, { end: (lock, token) => resend(() => tryRelease(lock, token), 60_000) }),
+    ABANDONED('lock.release'),
+  ],
+  'retrying a failed release after returning': [
+    job(attempt, {
+      end: (lock, token) =>
+        lock.release(token).catch(() => void wait(1000).then(() => tryRelease(lock, token))),
+    }),
+    /called `lock.release` after it had returned/,
   ],
 };

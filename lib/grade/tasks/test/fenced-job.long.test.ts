@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import omit from 'lodash/omit';
 import { stopTrackingPromises } from '../../../test/untracked-promises';
 import { checkFencedJob } from '../fenced-job/check';
 import { acquire, attempt, job, right, type Services, type Withdraw } from './fenced-job-answers';
@@ -7,7 +8,8 @@ import { testAnswers } from './race-answers';
 
 stopTrackingPromises();
 
-testAnswers<Withdraw>(checkFencedJob, right, {});
+// The quick tests have the plain loop.
+testAnswers<Withdraw>(checkFencedJob, omit(right, 'a loop'), {});
 
 test('a delay that overflows is named, and a long run is drawn up to its damage', async () => {
   const backoff = job(attempt, { take: (lock) => acquire(lock, (n) => 1000 * 2 ** n) });
