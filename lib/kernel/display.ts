@@ -30,7 +30,8 @@ const METADATA = Symbol.for('Jupyter.metadata');
  * Returns the metadata for the output that displays a cell's value.
  *
  * @param code is passed to the value's method. It has the trimmed source of the cell, and then of
- *   every cell that defined a value which the cell reads.
+ *   every cell that defined a value which the cell reads. It is empty if no run from the top could
+ *   compute that value, as `code-behind.ts` explains.
  */
 export function metadataOf(value: unknown, code: string[]): Metadata {
   const metadata: unknown = Object(value)[METADATA];

@@ -67,12 +67,14 @@ function describeSkipped(skipped: Plan['skipped']): string {
 }
 
 function describeRepeated({ name, cellsAbove }: Plan['repeated'][number]): string {
-  const place = `${cellsAbove === 1 ? 'in ' : ''}${placeOf(cellsAbove)}`;
-  return `\`${name}\` is defined more than once above. This cell uses the last definition, which is ${place}.`;
+  return `\`${name}\` is defined more than once above. This cell uses the last definition, which is ${placeOf(cellsAbove, 'in ')}.`;
 }
 
-function placeOf(cellsAbove: number): string {
-  return cellsAbove === 1 ? 'the previous code cell' : `${cellsAbove} code cells above this one`;
+/** Says where another cell is. The distance is negative for a cell below. */
+export function placeOf(cellsAbove: number, preposition: '' | 'in ' = ''): string {
+  const near = ['the next code cell', 'this cell', 'the previous code cell'][cellsAbove + 1];
+  if (near) return preposition + near;
+  return `${Math.abs(cellsAbove)} code cells ${cellsAbove > 0 ? 'above' : 'below'} this one`;
 }
 
 /** The cell is identified without quoting it, because it may be a folded answer. */

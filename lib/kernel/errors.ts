@@ -1,6 +1,6 @@
 import { SourceMap } from 'node:module';
 import { inspect } from 'node:util';
-import type { OutdatedName } from './history';
+import type { OutdatedName } from './outdated';
 import { wordsOf } from './names';
 import type { CellSyntaxError } from './syntax-error';
 import type { Diagnostic } from './types';
@@ -58,6 +58,17 @@ export function describeDiagnostics(diagnostics: Diagnostic[], source: string): 
     traceback.push(MOVE_BACK);
   }
   return { ename: 'TypeScriptError', evalue: diagnostics[0].message, traceback };
+}
+
+/** Returns the first name that TypeScript couldn't find. */
+export function unknownNameIn(diagnostics: Diagnostic[]): string | undefined {
+  return diagnostics.find(({ code }) => UNKNOWN_NAME.includes(code))?.message.split("'")[1];
+}
+
+/** Adds where to find a deleted definition to an error about its name. */
+export function withPassedAnswer(error: CellError, name: string, file: string): CellError {
+  const advice = `If you deleted the definition of ${name} by mistake, copy it from ${file} in this notebook's directory. That file has your last answer that passed.`;
+  return { ...error, traceback: [...error.traceback, advice] };
 }
 
 /** Reports only the first syntax error, because any further errors usually follow from it. */

@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { KernelMessage } from '@jupyterlab/services';
+import { codeBehind } from './code-behind';
 import type { CompiledCell } from './compile';
 import { ProgressLine } from './display';
 import type { Prerequisite } from './earlier-cells';
@@ -10,8 +11,10 @@ import {
   describeOutdated,
   describeSyntaxError,
   STOPPED,
+  unknownNameIn,
+  withPassedAnswer,
 } from './errors';
-import { type CellRequest, cellsInRequest, History, readSavedCells } from './history';
+import { type CellRequest, History } from './history';
 import type {
   CellEnded,
   FromMain,
@@ -24,9 +27,10 @@ import type {
   ToMain,
 } from './messages';
 import type { DeclaredName } from './names';
+import { findOutdated } from './outdated';
 import type { Outline } from './outline';
+import { cellsInRequest, readSavedCells } from './saved-cells';
 import type { Sockets } from './sockets';
-import { KernelState } from './state';
 import { stopMainThread } from './stop';
 import { CellSyntaxError } from './syntax-error';
 import type { Types } from './types';
@@ -46,7 +50,6 @@ export class Executor {
   /** These modules are loaded while TypeScript's server starts. */
   readonly #compiler = Promise.all([import('./compile'), import('./outline')]);
   readonly #history = new History();
-  readonly #state = new KernelState();
   /** The code of the earlier cells that ran for the current request, by their ids. The reply lists them. */
   #ranFirst: Record<string, string> = {};
   readonly #folder = process.cwd();
@@ -78,7 +81,7 @@ export class Executor {
   /** Runs the code of a request, publishes its outputs, and returns the reply. */
   async execute(request: Request<'execute_request'>): Promise<Reply<'execute_request'>> {
     const cell = cellOf(request);
-    this.#history.forgetDeleted(cell);
+    this.#history.noteDeletions(cell);
     if (this.#wasSentBeforeFailure(request)) {
       return { status: 'aborted', execution_count: this.#count };
     }
@@ -158,12 +161,10 @@ export class Executor {
   async #run(cell: CellRequest, title: string, isHidden = false): Promise<Outcome> {
     const [{ compileCell }, { outlineOf, guessDeclaredNames }] = await this.#compiler;
     const { source, cellId } = cell;
-    const attempt = { cellId, source, notebook: cell.notebook?.code };
     const refuse = (outline: Outline, error: CellError): Outcome => {
       // A hidden cell that didn't start has had no effect, so it may be tried again after a fix.
       if (isHidden) return { error };
       this.#history.record(cell, outline);
-      this.#state.record(attempt, outline.declares, []);
       return { error };
     };
     let compiled: CompiledCell;
@@ -172,7 +173,9 @@ export class Executor {
       compiled = compileCell(source);
       outline = outlineOf(source, compiled);
     } catch (error) {
-      const declares = [...this.#history.declaredBy(cell), ...guessDeclaredNames(source)];
+      const last = cellId ? this.#history.latestOf(cellId) : undefined;
+      const declared = last && !last.isDeleted ? last.declares : [];
+      const declares = [...declared, ...guessDeclaredNames(source)];
       const isSyntax = error instanceof CellSyntaxError;
       return refuse(
         { declares, imports: [], uses: [], isDeferred: true },
@@ -180,49 +183,71 @@ export class Executor {
       );
     }
     let obstacle = isHidden ? undefined : await this.#runEarlierCells(cell);
-    obstacle ??= this.#findOutdated(cell, outline);
-    obstacle ??= await this.#findTypeErrors(source, compiled.names);
+    obstacle ??= await this.#findOutdated(cell, outline);
+    obstacle ??= await this.#findTypeErrors(cell, compiled.names);
     if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
-    const code = this.#history.codeBehind(cell, outline);
+    const code = codeBehind(cell, outline, this.#history);
     const run: RunCell = { type: 'run', title, compiled, code, isHidden };
     const { shared, defined, hasStartedServer, ...outcome } = await this.#runInMainThread(run);
-    // A console has no cell to fix, so the names that its input didn't reach keep their values.
-    this.#history.record(cell, cellId ? outline : { ...outline, declares: defined }, defined);
     // A cell that threw has declared only some of its names.
     const isDeclared = ({ name, kind }: DeclaredName) => kind === 'type' || shared.includes(name);
     const declared = compiled.names.filter(isDeclared);
     const types = declared.filter(({ kind }) => kind === 'type').map(({ name }) => name);
-    const ending = { hasStartedServer, hasThrown: outcome.error !== undefined };
-    this.#state.record({ ...attempt, ...ending }, outline.declares, [...defined, ...types]);
+    const ending = { defined, types, hasStartedServer, hasThrown: outcome.error !== undefined };
+    // A console has no cell to fix, so the names that its input didn't reach keep their values.
+    this.#history.record(cell, cellId ? outline : { ...outline, declares: defined }, ending);
     await this.types.keep(source, declared);
     return outcome;
   }
 
-  #findOutdated(cell: CellRequest, outline: Outline): CellError | undefined {
+  async #findOutdated(cell: CellRequest, outline: Outline): Promise<CellError | undefined> {
     const notebook = cell.notebook ?? readSavedCells(this.#folder);
-    const outdated = this.#history.findOutdated(cell, outline, notebook);
-    return outdated && describeOutdated(outdated);
+    const outdated = findOutdated({ ...cell, notebook }, outline, this.#history);
+    if (!outdated) return undefined;
+    const error = describeOutdated(outdated);
+    return outdated.reason === 'removed' ? this.#offerRecovery(error, outdated.name, cell) : error;
+  }
+
+  /** Adds to an error about a missing name the file from which its definition can be copied, if there is one. */
+  async #offerRecovery(error: CellError, name: string, cell: CellRequest): Promise<CellError> {
+    const { findPassedAnswer } = await import('./passed-answers');
+    const { code = new Map<string, string>() } =
+      cell.notebook ?? readSavedCells(this.#folder) ?? {};
+    const file = findPassedAnswer(name, [cell.source, ...code.values()], this.#folder);
+    return file ? withPassedAnswer(error, name, file) : error;
   }
 
   async #runEarlierCells(cell: CellRequest): Promise<CellError | undefined> {
     if (!cell.cellId || !cell.notebook) return undefined;
     // These modules are loaded here, because only the course's JupyterLab sends the notebook.
-    const [{ planFor }, { runEarlierCells }] = await Promise.all([
+    const [{ planFor }, { runEarlierCells }, { describeMisplaced }] = await Promise.all([
       import('./prerequisites'),
       import('./earlier-cells'),
+      import('./misplaced'),
     ]);
     const code = new Map(cell.notebook.code).set(cell.cellId, cell.source);
     const run = async ({ cellId, source, isImportsOnly }: Prerequisite) => {
       // Imports run without their cell's id, because the rest of that cell still hasn't run.
-      const earlier = { ...cell, cellId: isImportsOnly ? undefined : cellId, source };
+      const ids = isImportsOnly ? { cellId: undefined, importsOf: cellId } : { cellId };
+      const earlier = { ...cell, ...ids, source };
       // Stack traces find a cell's source map by its title, so every title has to be different.
       const { error } = await this.#run(earlier, `earlier cell ${++this.#hiddenCount}`, true);
       if (!error && !isImportsOnly) this.#ranFirst[cellId] = source;
       return error;
     };
     const line = new ProgressLine((output) => this.#publish(output));
-    return runEarlierCells(planFor(cell.cellId, code, this.#state), run, line);
+    const error = await runEarlierCells(planFor(cell.cellId, code, this.#history), run, line);
+    if (error) return error;
+    // This notice isn't part of the progress line, because it has to be saved with the cell's result.
+    const notice = describeMisplaced(cell.cellId, code, this.#history);
+    if (notice) {
+      this.#publish({
+        type: 'display_data',
+        content: { data: { 'text/plain': notice }, metadata: {} },
+      });
+    }
+    return undefined;
   }
 
   /** A cell in an endless loop can't print a warning itself, so this thread shows one if a ping gets no reply. */
@@ -242,13 +267,17 @@ export class Executor {
     return ended;
   }
 
-  async #findTypeErrors(code: string, names: DeclaredName[]): Promise<CellError | undefined> {
-    const diagnostics = await this.types.check(code, names);
+  async #findTypeErrors(cell: CellRequest, names: DeclaredName[]): Promise<CellError | undefined> {
+    const diagnostics = await this.types.check(cell.source, names);
     if (!diagnostics && this.#areTypesChecked && !this.#isSilent) {
       this.#publish({ type: 'stream', content: { name: 'stderr', text: UNCHECKED } });
       this.#areTypesChecked = false;
     }
-    return diagnostics?.length ? describeDiagnostics(diagnostics, code) : undefined;
+    if (!diagnostics?.length) return undefined;
+    const error = describeDiagnostics(diagnostics, cell.source);
+    // After a restart, a deleted definition is only a name that TypeScript can't find.
+    const name = unknownNameIn(diagnostics);
+    return name ? this.#offerRecovery(error, name, cell) : error;
   }
 
   #publish(output: Output): void {

@@ -1,68 +1,8 @@
 // Runs cells in this process, without Jupyter or a type checker. `history.long.test.ts` and
 // `earlier-cells.long.test.ts` have the cases that need a real kernel.
 import assert from 'node:assert/strict';
-import { EventEmitter } from 'node:events';
 import { test } from 'node:test';
-import type { MessagePort } from 'node:worker_threads';
-import { describeError } from './errors';
-import { Executor } from './execute';
-import type { CellEnded, Outcome, Output, Request, RunCell } from './messages';
-import { Cells } from './run';
-import type { Sockets } from './sockets';
-import type { Types } from './types';
-
-const TYPE_ERROR = '// type error';
-const TYPES: Pick<Types, 'check' | 'keep'> = {
-  check: async (source) =>
-    source.includes(TYPE_ERROR) ? [{ message: 'Wrong type.', code: 1, line: 1, column: 1 }] : [],
-  keep: async () => {},
-};
-
-/** Stands in for the main thread, which runs the cells that the executor sends to it. */
-class MainThread extends EventEmitter {
-  readonly #cells = new Cells(__dirname);
-
-  async postMessage({ compiled }: RunCell): Promise<void> {
-    const outcome: Outcome = await this.#cells.run(compiled).then(
-      ({ value }) => ({ data: { 'text/plain': String(value) } }),
-      (error) => ({ error: describeError(error) }),
-    );
-    const names = { shared: Object.keys(this.#cells.names), defined: this.#cells.defined };
-    const ended: CellEnded = { type: 'ended', ...outcome, ...names, hasStartedServer: false };
-    this.emit('message', ended);
-  }
-}
-
-type Notebook = Record<string, string>;
-
-/** The methods of the new kernel return a cell's value, or else the name and text of its error. */
-function newKernel() {
-  let result = '';
-  function publish(_: unknown, { type, content }: Output): void {
-    if (type === 'execute_result') result = String(content.data['text/plain']);
-    if (type === 'error') result = `${content.ename}: ${content.evalue}`;
-  }
-  const executor = new Executor(
-    new MainThread() as unknown as MessagePort,
-    TYPES as Types,
-    { publish } as unknown as Sockets,
-  );
-  async function execute(code: string, metadata: Request['metadata']): Promise<string> {
-    result = '';
-    const content = { code, stop_on_error: false };
-    const request = { header: {}, content, metadata, receivedAtMs: performance.now() };
-    await executor.execute(request as Request<'execute_request'>);
-    return result;
-  }
-  return {
-    /** Sends only the cell, as most editors do. */
-    runCell: (cellId: string, code: string, deletedCells: string[] = []) =>
-      execute(code, { cellId, deletedCells }),
-    /** Sends the whole notebook too, as the course's JupyterLab does. */
-    runInNotebook: (cellId: string, codeOfCells: Notebook) =>
-      execute(codeOfCells[cellId], { cellId, codeOfCells }),
-  };
-}
+import { newKernel, type Shown, TYPE_ERROR } from './test/in-process';
 
 test('a cell runs after the earlier cells that it needs, and they run only once', async () => {
   const { runInNotebook } = newKernel();
@@ -160,3 +100,119 @@ for (const [claim, [cells, lastResult]] of Object.entries(SCENARIOS)) {
     assert.match(result, lastResult);
   });
 }
+
+type Notebook = Record<string, string>;
+
+/** The id of a cell that a learner has added. */
+const OWN = '3f2a9c1e';
+
+/** Runs each cell in its version of the notebook, as the course's JupyterLab does, and returns what the last one shows. */
+async function runSteps(
+  ...steps: [id: string, notebook: Notebook, deletedCells?: string[]][]
+): Promise<Shown> {
+  const { execute } = newKernel();
+  let shown!: Shown;
+  for (const [cellId, codeOfCells, deletedCells] of steps) {
+    shown = await execute(codeOfCells[cellId], { cellId, codeOfCells, deletedCells });
+  }
+  return shown;
+}
+
+const WITHOUT_ANSWER = { other: '0', use: 'answer' };
+const WITH_ANSWER = { a: 'const answer = 1;', ...WITHOUT_ANSWER };
+
+test('a restored cell counts again, whether or not a cell ran while it was deleted', async () => {
+  for (const meanwhile of [WITHOUT_ANSWER, WITH_ANSWER]) {
+    const shown = await runSteps(
+      ['a', WITH_ANSWER],
+      ['other', meanwhile, ['a']],
+      ['use', WITH_ANSWER],
+    );
+    assert.equal(shown.result, '1');
+  }
+});
+
+test("a cell that has left the notebook is deleted even if JupyterLab doesn't report it", async () => {
+  assert.match((await runSteps(['a', WITH_ANSWER], ['use', WITHOUT_ANSWER])).result, IS_GONE);
+});
+
+test('a notebook can use the names of another one that shares its kernel', async () => {
+  assert.equal((await runSteps(['a', WITH_ANSWER], ['b', { b: 'answer' }])).result, '1');
+});
+
+test('an import that ran without its cell is gone when that cell is deleted', async () => {
+  const shown = await runSteps(
+    ['use', { a: IMPORT[1], ...WITHOUT_ANSWER }],
+    ['use', WITHOUT_ANSWER, ['a']],
+  );
+  assert.match(shown.result, IS_GONE);
+});
+
+const NOTICES: Record<
+  string,
+  [notebook: Notebook, runs: string[], result: string, notice: RegExp]
+> = {
+  'a redefinition further down is reported': [
+    { a: 'const x = 1;', use: 'x', other: '0', [OWN]: 'const x = 2;' },
+    ['a', OWN],
+    '2',
+    /^`x` has been redefined further down.* 2 code cells below this one\. .* delete or rename/,
+  ],
+  "a function's redefined helper is reported, and a lesson's cell isn't to be deleted": [
+    { h: 'const x = 1;', a: 'const f = () => x;', use: 'f()', later: 'const x = 2;' },
+    ['a', 'later'],
+    '2',
+    /^`x` has been redefined further down.* in the next code cell\. .* run its cell again/,
+  ],
+  'a definition that is only below its user is reported': [
+    { a: 'const y = x;', [OWN]: 'const x = 2;', use: 'y' },
+    [OWN, 'a'],
+    '2',
+    /^`x` is used before it is defined.* in the previous code cell\./,
+  ],
+  'a broken definition that the kernel ignores is reported': [
+    { a: 'const x = 1;', [OWN]: 'const x = (;', use: 'x' },
+    [OWN, 'a'],
+    '1',
+    /^The kernel ignored a definition of `x`/,
+  ],
+  'rerunning the definition above ends the notice': [
+    { a: 'const x = 1;', use: 'x', [OWN]: 'const x = 2;' },
+    [OWN, 'a'],
+    '1',
+    /^$/,
+  ],
+  'a repeated import or an unused name further down is not reported': [
+    { a: `${IMPORT[1]} const x = 1;`, use: 'answer', [OWN]: `${IMPORT[1]} const x = 2;` },
+    ['a', OWN],
+    '/',
+    /^$/,
+  ],
+};
+
+for (const [claim, [notebook, runs, result, notice]] of Object.entries(NOTICES)) {
+  test(claim, async () => {
+    const shown = await runSteps(
+      ...[...runs, 'use'].map((id): [string, Notebook] => [id, notebook]),
+    );
+    assert.equal(shown.result, result);
+    assert.match(shown.notices.join('\n'), notice);
+  });
+}
+
+const RECORDING = {
+  h: 'const helper = 1;',
+  a: 'const answer = helper;',
+  use: "({ answer, [Symbol.for('Jupyter.metadata')]: (code) => ({ code }) })",
+  [OWN]: 'const helper = 2;',
+};
+
+test('a record has the definition that a value was computed from, even if it has been replaced', async () => {
+  const { metadata } = await runSteps(['a', RECORDING], [OWN, RECORDING], ['use', RECORDING]);
+  assert.deepEqual(metadata, { code: [RECORDING.use, RECORDING.a, RECORDING[OWN], RECORDING.h] });
+});
+
+test('a record has no code if a value was computed from a cell further down', async () => {
+  const { metadata } = await runSteps([OWN, RECORDING], ['a', RECORDING], ['use', RECORDING]);
+  assert.deepEqual(metadata, { code: [] });
+});

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type CellRequest, History } from './history';
+import { findOutdated } from './outdated';
 import type { Outline } from './outline';
 
 const DEFINES: Outline = { declares: ['answer'], imports: [], uses: [], isDeferred: false };
@@ -17,14 +18,14 @@ test('a restored cell counts while Run All keeps listing it as deleted, but can 
   function reasonAfter(ms: number): string | undefined {
     t.mock.timers.tick(ms);
     const request = requestOf('use', 'answer', ['a']);
-    history.forgetDeleted(request);
-    return history.findOutdated(request, USES)?.reason;
+    history.noteDeletions(request);
+    return findOutdated(request, USES, history)?.reason;
   }
 
   for (const deletedCells of [[], ['a']]) {
     const request = requestOf('a', 'const answer = 1;', deletedCells);
-    history.forgetDeleted(request);
-    history.record(request, DEFINES, ['answer']);
+    history.noteDeletions(request);
+    history.record(request, DEFINES, { defined: ['answer'] });
   }
   assert.equal(reasonAfter(299), undefined);
   assert.equal(reasonAfter(1), 'removed');

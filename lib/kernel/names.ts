@@ -64,6 +64,12 @@ export function boundNames(pattern: oxc.Node | acorn.AnyNode | null): string[] {
 export const wordsOf = (text: string): Set<string> =>
   new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
 
+/** Returns the statement that imports a name. It also works on a cell that can't be parsed. */
+export function importOf(name: string, source: string): string | undefined {
+  const statements: string[] = source.match(/^\s*import\b[^;'"]*['"].*?['"]/gm) ?? [];
+  return statements.find((statement) => wordsOf(statement).has(name))?.trim();
+}
+
 /**
  * Returns the statement that shares a cell's names with other cells. It passes a getter for each name,
  * and also a setter for a `let`, as in `$declare({ a: [() => a, ($v) => { a = $v }] });`.

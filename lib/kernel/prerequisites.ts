@@ -3,17 +3,27 @@
 import { factsOf } from './cell-facts';
 import { type Cell, graphOf, type Input, isAddedCell, mutableInputsOf } from './cell-graph';
 import type { Plan } from './earlier-cells';
-import type { KernelState } from './state';
+import type { History } from './history';
+import { definerOf, hasSeen, hasStartedServer, isEdited, outdatedAmong } from './staleness';
 
 /** The source of each cell of the notebook, in order, by the cell's id. */
-type Code = Map<string, string>;
+export type Code = Map<string, string>;
 
-/** Returns what has to happen before a cell runs. */
-export function planFor(targetId: string, code: Code, state: KernelState): Plan {
-  const cells = cellsUpTo(targetId, code, state);
+/**
+ * Returns what has to happen before a cell runs.
+ *
+ * @param reclaimed the names whose definitions above count even if a cell further down has redefined them
+ */
+export function planFor(
+  targetId: string,
+  code: Code,
+  history: History,
+  reclaimed: string[] = [],
+): Plan {
+  const { cells, redefined } = cellsUpTo(targetId, code, history, reclaimed);
   const target = cells.at(-1);
   if (!target) return { prerequisites: [], skipped: [], repeated: [] };
-  const outdated = state.outdatedAmong(cells);
+  const outdated = outdatedAmong(cells, history);
   /** The cells that will run. */
   const chosen = new Set([target]);
 
@@ -21,20 +31,20 @@ export function planFor(targetId: string, code: Code, state: KernelState): Plan 
   function parentsToRun(cell: Cell): Cell[] {
     const overwritten = namesIn([...chosen].filter(({ index }) => index < cell.index));
     const isStale = (input: Input): boolean =>
-      outdated.has(input.parent) || state.isLost(input) || overwritten.has(input.name);
+      outdated.has(input.parent) || isLost(input, history) || overwritten.has(input.name);
     return cell.inputs
       .filter((input) => !input.imported && isStale(input))
       .map(({ parent }) => parent)
-      .filter((parent) => !state.hasStartedServer(parent));
+      .filter((parent) => !hasStartedServer(parent, history));
   }
 
   /** Returns the other cells that may change one of a cell's inputs, but haven't run with its latest value. */
   function missedChanges(cell: Cell): { other: Cell; name: string }[] {
     const values = new Set(mutableInputsOf(cell));
     return cells.slice(0, cell.index).flatMap((other) => {
-      if (chosen.has(other) || state.hasStartedServer(other)) return [];
+      if (chosen.has(other) || hasStartedServer(other, history)) return [];
       const isMissed = (input: Input): boolean =>
-        state.isEdited(other) || chosen.has(input.parent) || !state.hasSeen(other, input);
+        isEdited(other, history) || chosen.has(input.parent) || !hasSeen(other, input, history);
       const missed = mutableInputsOf(other).find((input) => values.has(input) && isMissed(input));
       return missed ? { other, name: missed.name } : [];
     });
@@ -47,13 +57,18 @@ export function planFor(targetId: string, code: Code, state: KernelState): Plan 
       for (const parent of parentsToRun(cell)) chosen.add(parent);
       for (const { other } of missedChanges(cell)) {
         // The learner's own code may do anything, so it runs only for its definitions.
-        if (!isAddedCell(other.id) && !state.isEdited(other)) chosen.add(other);
+        if (!isAddedCell(other.id) && !isEdited(other, history)) chosen.add(other);
       }
     }
   }
 
+  // If one of these cells overwrites a value from further down, that value's users may be outdated too.
+  const defined = namesIn([...chosen].filter((cell) => cell !== target));
+  const lost = redefined.filter((name) => defined.has(name));
+  if (lost.length > 0) return planFor(targetId, code, history, [...reclaimed, ...lost]);
+
   const inputs = new Set([...chosen].flatMap((cell) => cell.inputs));
-  const imports = [...inputs].filter((input) => isMissingImport(input, code, state));
+  const imports = [...inputs].filter((input) => isMissingImport(input, code, history));
   const needed = new Set([...chosen, ...imports.map(({ parent }) => parent)]);
   const skipped = [...chosen].flatMap(missedChanges);
   return {
@@ -81,34 +96,53 @@ export function planFor(targetId: string, code: Code, state: KernelState): Plan 
  * Returns the target and the code cells above it. A name that a cell further down has redefined
  * doesn't count as an input, so its value stays until the definition above is edited.
  */
-function cellsUpTo(targetId: string, code: Code, state: KernelState): Cell[] {
+function cellsUpTo(
+  targetId: string,
+  code: Code,
+  history: History,
+  reclaimed: string[],
+): { cells: Cell[]; redefined: string[] } {
   const sources = [...code].filter(
-    ([id, source]) => source.trim() !== '' && (id === targetId || !isAbandoned(id, source, state)),
+    ([id, source]) =>
+      source.trim() !== '' && (id === targetId || !isAbandoned(id, source, history)),
   );
   const count = sources.findIndex(([id]) => id === targetId) + 1;
   const below = new Map(sources.slice(count));
   const isRedefinedBelow = ({ name, imported, parent }: Input): boolean => {
-    const { cellId = '', notebook } = state.originOf(name) ?? {};
+    if (imported || reclaimed.includes(name)) return false;
+    const { cellId = '', notebook } = definerOf(name, history) ?? {};
     const isBelow = factsOf(below.get(cellId) ?? '').definitions.some((each) => each.name === name);
-    return !imported && isBelow && notebook?.get(parent.id) === parent.source;
+    return isBelow && notebook?.code.get(parent.id) === parent.source;
   };
   const cells = graphOf(sources.slice(0, count));
-  for (const cell of cells) cell.inputs = cell.inputs.filter((input) => !isRedefinedBelow(input));
-  return cells;
+  const hidden = [...new Set(cells.flatMap(({ inputs }) => inputs))].filter(isRedefinedBelow);
+  for (const cell of cells) cell.inputs = cell.inputs.filter((input) => !hidden.includes(input));
+  return { cells, redefined: hidden.map(({ name }) => name) };
+}
+
+/**
+ * Returns whether running an input's cell again would restore its value, because another cell has
+ * overwritten it or because the cell didn't start. A cell that threw would only throw again.
+ */
+function isLost({ name, parent }: Input, history: History): boolean {
+  const run = history.latestOf(parent.id);
+  return definerOf(name, history) !== run && !run?.hasThrown;
 }
 
 /** A scratch cell is abandoned if it failed, and another cell has defined the same name since. */
-function isAbandoned(id: string, source: string, state: KernelState): boolean {
-  if (!isAddedCell(id) || !state.hasFailed(id, source)) return false;
+export function isAbandoned(id: string, source: string, history: History): boolean {
+  const run = isAddedCell(id) ? history.latestOf(id) : undefined;
+  if (run?.source !== source || run.declares.every((name) => run.defined.includes(name)))
+    return false;
   return factsOf(source).definitions.some(
-    ({ name, imported }) => !imported && (state.originOf(name)?.cellId ?? id) !== id,
+    ({ name, imported }) => !imported && (definerOf(name, history)?.cellId ?? id) !== id,
   );
 }
 
 /** An import isn't missing if any cell has made the same one, and hasn't been edited or deleted since. */
-function isMissingImport({ name, imported }: Input, code: Code, state: KernelState): boolean {
+function isMissingImport({ name, imported }: Input, code: Code, history: History): boolean {
   if (!imported) return false;
-  const { cellId, source = '' } = state.originOf(name) ?? {};
+  const { cellId, source = '' } = definerOf(name, history) ?? {};
   if (cellId && code.get(cellId) !== source) return true;
   return !factsOf(source).definitions.some(
     (each) => each.name === name && each.imported === imported,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import fc from 'fast-check';
 import { factsOf } from './cell-facts';
+import { History } from './history';
 import { planFor } from './prerequisites';
-import { KernelState } from './state';
 
 /** The id of a cell that a learner has added in JupyterLab. */
 const OWN = '0b5f0c1e-7d5e-4c57-9b0e-3f2a6f1d8c44';
@@ -12,13 +12,17 @@ const IMPORT = "import { sep } from 'node:path';";
 type Notebook = Record<string, string>;
 
 /** Records a run without running anything. A cell's own words say how it ends. */
-function record(state: KernelState, notebook: Notebook, cellId: string): void {
+function record(history: History, notebook: Notebook, cellId: string): void {
   const source = notebook[cellId];
   const names = factsOf(source).definitions.map(({ name }) => name);
   const hasThrown = source.includes('fail()');
-  const run = { cellId, source, hasThrown, hasStartedServer: source.includes('start(') };
   const defined = hasThrown || source.includes('// type error') ? [] : names;
-  state.record({ ...run, notebook: new Map(Object.entries(notebook)) }, names, defined);
+  const cells = { savedAtMs: Infinity, code: new Map(Object.entries(notebook)) };
+  history.record(
+    { cellId, source, notebook: cells, deletedCells: [], receivedAtMs: 0 },
+    { declares: names, imports: [], uses: [], isDeferred: false },
+    { defined, hasThrown, hasStartedServer: source.includes('start(') },
+  );
 }
 
 /** An id stands for running that cell, and an object for editing cells. An empty text deletes a cell. */
@@ -26,12 +30,12 @@ type Action = string | Notebook;
 
 /** Returns what happens before `target` runs, after the learner has taken these actions. */
 function planAfter(initial: Notebook, actions: Action[]): string[] {
-  const [state, notebook] = [new KernelState(), { ...initial }];
+  const [history, notebook] = [new History(), { ...initial }];
   for (const action of actions) {
-    if (typeof action === 'string') record(state, notebook, action);
+    if (typeof action === 'string') record(history, notebook, action);
     else Object.assign(notebook, action);
   }
-  const { prerequisites, skipped } = planFor('target', new Map(Object.entries(notebook)), state);
+  const { prerequisites, skipped } = planFor('target', new Map(Object.entries(notebook)), history);
   return [
     ...prerequisites.map(({ cellId, isImportsOnly }) =>
       isImportsOnly ? `imports of ${cellId}` : cellId,
@@ -229,7 +233,12 @@ const CASES: Record<string, Case> = {
     ['a'],
     [OWN, { a: 'const x = 3;' }],
   ],
-  'an edited definition below the target is left for `History` to report': [
+  'a definition below the target gives way if the cell above has to run for another name': [
+    { a: 'const x = 1, y = 1;', b: 'const z = x;', target: '[y, z]', [OWN]: 'const x = 2;' },
+    ['a', 'b'],
+    [OWN, 'b'],
+  ],
+  'an edited definition below the target is left for `findOutdated` to report': [
     { a: 'const x = 1;', target: 'x', [OWN]: 'const x = 2;' },
     [],
     ['a', OWN, { [OWN]: 'const x = 3;' }],
@@ -288,12 +297,12 @@ test('after any edits and runs, the last cell gets the values of a run from the 
         ...cells.map((each, index) => [`cell-${index}`, sourceOf(each)]),
         ['target', 'const all = [0, a, b, c, d];'],
       ]);
-      const [state, values] = [new KernelState(), {} as Record<string, unknown>];
+      const [history, values] = [new History(), {} as Record<string, unknown>];
       const run = (id: string): void => {
-        const { prerequisites } = planFor(id, new Map(Object.entries(notebook)), state);
+        const { prerequisites } = planFor(id, new Map(Object.entries(notebook)), history);
         for (const each of [...prerequisites.map(({ cellId }) => cellId), id]) {
           evaluate(notebook[each], values);
-          record(state, notebook, each);
+          record(history, notebook, each);
         }
       };
       for (const { index, edit } of actions) {
