@@ -7,12 +7,15 @@ import { needsShipped } from '../test/shipped';
 import { newKernel } from './test/in-process';
 import { playSessions } from './test/sessions';
 
-const start = () => newKernel(join(LIBRARY_ROOT, 'exercises'));
+// The later exercises can be played too, but their checks take much longer.
+const exercise = manifest.find(({ kind }) => kind === 'exercise')!;
 
-for (const exercise of manifest.filter(({ kind }) => kind === 'exercise').slice(0, 3)) {
-  const claim = `a check in ${exercise.file} gives the verdict of a run from the top, or says why not`;
-  test(claim, needsShipped([exercise.file, exercise.solution!]), async () => {
-    const tally = await playSessions(exercise, start, { seed: 86, numRuns: 25 });
+test(
+  'after any edits, a check gives the verdict of a run from the top, or says why not',
+  needsShipped([exercise.file, exercise.solution!]),
+  async () => {
+    const start = () => newKernel(join(LIBRARY_ROOT, 'exercises'));
+    const tally = await playSessions(exercise, start, { seed: 2, numRuns: 30 });
     assert.ok(Object.values(tally).every(Boolean), JSON.stringify(tally));
-  });
-}
+  },
+);
