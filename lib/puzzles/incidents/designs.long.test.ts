@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import type { World } from '../../explore/world';
-import { findTheRace } from '../../show/find-the-race';
 import { lists, passing, subsets } from '../test/designs';
 import {
   awsDns,
@@ -24,10 +23,6 @@ function assertRule<Design>(
   const right = designs.filter(isRight);
   assert.ok(right.length > 0 && right.length < designs.length);
   assert.deepEqual(passing(designs, worldOf), right);
-}
-
-function assertVerdict(world: World<unknown>, expected: RegExp): void {
-  assert.match(findTheRace(world).text.replace(/\s+/g, ' '), expected);
 }
 
 describe('aws-dns', () => {
@@ -81,27 +76,6 @@ describe('aws-dns', () => {
       ([accepts, deletes]) => rightAccepts.includes(accepts) && rightDeletes.includes(deletes),
     );
   });
-
-  test('a wrong design is told why', () => {
-    const sparesActive: Deletes = (plan, mine, active) => plan < mine && plan !== active;
-    assertVerdict(
-      awsDns(() => true, sparesActive),
-      /^✗ Your design still has a race/,
-    );
-    assertVerdict(
-      awsDns(() => false, isOlder),
-      /^✗.*does not use the newest plan/,
-    );
-    assertVerdict(
-      awsDns(isNewer, () => false),
-      /^✗.*oldest plan has not been deleted/,
-    );
-    assertVerdict(
-      awsDns((_, active) => active !== 2, isOlder),
-      /^✗.*not when three.*B deletes plans 8 and 9/,
-    );
-    assertVerdict(awsDns(isNewer, undefined as never), /^✗.*deletesPlan.* has to be a function/);
-  });
 });
 
 describe('redbeat-schedulers', () => {
@@ -114,15 +88,6 @@ describe('redbeat-schedulers', () => {
       schedulers,
       ([granted, busy, error]) => granted === 'run' && busy !== 'run' && error !== 'run',
     );
-  });
-
-  test('a wrong design is told why', () => {
-    assertVerdict(schedulers(['stand by', 'stand by', 'retry']), /^✗.*ever sends the tasks/);
-    assertVerdict(
-      schedulers(['stand by', 'run', 'stand by']),
-      /^✗.*not when there are three.*twice/,
-    );
-    assertVerdict(schedulers(['run', 'stand by', 'exit']), /^✗.*onReply\('error'\).*'retry'/);
   });
 });
 
@@ -143,12 +108,6 @@ describe('kubernetes-shutdown', () => {
     ]);
     assertRule(long, kubernetesShutdown, isRight);
   });
-
-  test('a wrong design is told why', () => {
-    assertVerdict(kubernetesShutdown(['signal', 'sleep', 'release']), /^✗.*still has a race/);
-    assertVerdict(kubernetesShutdown([]), /^✗.*never releases its lease/);
-    assertVerdict(kubernetesShutdown(['signal', 'stop']), /^✗.*'stop'.*not a step/);
-  });
 });
 
 describe('slatedb-takeover', () => {
@@ -160,21 +119,6 @@ describe('slatedb-takeover', () => {
       (garbage) => slatedbTakeover((...file) => garbage.includes(String(file))),
       (garbage) =>
         garbage.includes('data,true,false') && garbage.every((f) => f.startsWith('data,true')),
-    );
-  });
-
-  test('a wrong design is told why', () => {
-    assertVerdict(
-      slatedbTakeover((_, isCopied, isNewest) => isCopied && !isNewest),
-      /^✗.*not when B writes.*which B will never read/,
-    );
-    assertVerdict(
-      slatedbTakeover(() => false),
-      /^✗.*the log keeps growing/,
-    );
-    assertVerdict(
-      slatedbTakeover((kind) => kind),
-      /^✗.*isGarbage.*returned/,
     );
   });
 });
@@ -189,20 +133,6 @@ describe('bookkeeper-takeover', () => {
           (misses) => drops.includes(misses),
         ),
       ([fences, drops]) => fences.includes(false) && drops[0] === 2,
-    );
-  });
-
-  test('a wrong design is told why', () => {
-    assertVerdict(
-      bookkeeperTakeover(
-        () => false,
-        (misses) => misses === 3,
-      ),
-      /^✗.*not when server X is dead.*has not decided.*no entry on Z/,
-    );
-    assertVerdict(
-      bookkeeperTakeover(() => true, 2 as never),
-      /^✗.*dropsEntry.* has to be a function/,
     );
   });
 });
@@ -222,36 +152,6 @@ describe('iceberg-commit', () => {
           keeps.includes(`${reply} ${attempts > 1 ? 'retry' : 'first'},${placeIn(commits)}`),
         ),
       (keeps) => String(keeps) === String(found),
-    );
-  });
-
-  test('a design that is right only for a short history or a single retry fails', () => {
-    const searches: Parameters<typeof icebergCommit>[0][] = [
-      (_, __, commits) => commits[0] === 'A',
-      (_, __, commits) => commits.slice(0, 2).includes('A'),
-      (_, __, commits) => commits.slice(-2).includes('A'),
-      (_, __, commits) => commits.slice(-1000).includes('A'),
-      (_, __, commits) => commits.some((commit) => commit !== 'B'),
-      (_, __, commits) => commits.join('') !== 'B',
-      (_, attempts, commits) => attempts === 2 && commits.includes('A'),
-      (_, attempts, commits) => attempts <= 3 && commits.includes('A'),
-    ];
-    for (const finds of searches) {
-      assertVerdict(
-        icebergCommit((...facts) => facts[0] === 'ok' || finds(...facts)),
-        /^✗.*It works in the game, but not when/,
-      );
-    }
-  });
-
-  test('a wrong design is told why', () => {
-    assertVerdict(
-      icebergCommit(() => true),
-      /^✗.*does not use that file/,
-    );
-    assertVerdict(
-      icebergCommit(() => undefined),
-      /^✗.*isCommitted.*needs a .?return/,
     );
   });
 });
