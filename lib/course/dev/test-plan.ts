@@ -104,6 +104,7 @@ export const SLOWEST = [
   'site/test/tasks.long',
   'test/surface/commands.long',
   'solutions/4-',
+  'tasks/test/quick-answers',
   'kernel/kernel.test',
   'solutions/2-',
   'solutions/3-',

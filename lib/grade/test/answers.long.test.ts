@@ -1,29 +1,39 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import test from 'node:test';
+import { describe, test } from 'node:test';
 import { LIBRARY_ROOT } from '../../root';
 import { stopTrackingPromises } from '../../test/untracked-promises';
+import type { Question } from '../checks/question';
 import { questions } from '../questions';
 import { pageQuestions } from '../questions/check';
-import { exercise1 } from '../questions/exercise-1';
 import { judgeCells } from '../runner/run/judge-cells';
 import { answers } from './answers';
+import { sharePostgres } from './shared-postgres';
 import {
   IMPORTS,
   judged,
   modelOf,
   needsSolutions,
-  testModelAndWrongAnswers,
   testUnusualAnswers,
+  testWrongAnswers,
 } from './test-answers';
 
 stopTrackingPromises();
 
-// Each answer to exercise 4 starts a real PostgreSQL, and an answer to 4.1 runs on sixteen importers.
-for (const question of questions) {
-  if (!exercise1.includes(question)) testModelAndWrongAnswers(question);
+function testLongPart(question: Question): void {
+  testWrongAnswers(question, 'long');
   testUnusualAnswers(question);
 }
+
+for (const question of pageQuestions) testLongPart(question);
+
+// An answer to 4.1 runs on up to sixteen importers.
+describe('on PostgreSQL', () => {
+  sharePostgres();
+  for (const question of questions) {
+    if (!pageQuestions.includes(question)) testLongPart(question);
+  }
+});
 
 test('a grade says what the checks say', needsSolutions, async () => {
   const asked = pageQuestions.filter(({ id }) => id.startsWith('2.'));

@@ -1,5 +1,19 @@
-import { exercise1 } from '../questions/exercise-1';
-import { testModelAndWrongAnswers } from './test-answers';
+// `npm test` runs each model answer when it reruns the solutions, so these are only the wrong answers.
+import { describe } from 'node:test';
+import { needsPostgres } from '../../test/needs';
+import { stopTrackingPromises } from '../../test/untracked-promises';
+import { questions } from '../questions';
+import { pageQuestions } from '../questions/check';
+import { sharePostgres } from './shared-postgres';
+import { testWrongAnswers } from './test-answers';
 
-// The answers to the later exercises take longer to check, so they are in answers.long.test.ts.
-for (const question of exercise1) testModelAndWrongAnswers(question);
+stopTrackingPromises();
+
+for (const question of pageQuestions) testWrongAnswers(question, 'quick');
+
+describe('on PostgreSQL', needsPostgres, () => {
+  sharePostgres();
+  for (const question of questions) {
+    if (!pageQuestions.includes(question)) testWrongAnswers(question, 'quick');
+  }
+});

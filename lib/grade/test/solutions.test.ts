@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { needsShipped, shipped } from '../../test/shipped';
+import { questions } from '../questions';
 import { EXERCISES } from '../runner/cells';
 import { codeCells } from '../runner/run/notebook';
 
@@ -21,3 +22,18 @@ for (const { number, file, solution } of EXERCISES) {
     assert.doesNotMatch(shipped(file), /"stub"|Collapsed|# Solution/);
   });
 }
+
+// `npm test` reruns the solutions and compares their outputs, so this is its test of the right answers.
+test('the shipped solutions pass every question and every challenge', needs, () => {
+  const cells = EXERCISES.flatMap(({ solution }) => JSON.parse(shipped(solution!)).cells);
+  const checks = cells.filter(
+    ({ outputs, source }) => outputs && /^await check/m.test(source.join('')),
+  );
+  for (const { id, outputs } of checks) assert.match(outputs[0].data['text/plain'][0], /^✓/, id);
+  for (const { id } of questions) {
+    assert.ok(
+      checks.some(({ source }) => source.join('').includes(`check('${id}'`)),
+      id,
+    );
+  }
+});

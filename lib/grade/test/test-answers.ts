@@ -10,6 +10,7 @@ import { codeCells } from '../runner/run/notebook';
 import { judge, type Question } from '../checks/question';
 import { EXERCISES } from '../runner/cells';
 import { answers } from './answers';
+import { type Part, wrongIn } from './parts';
 
 const folder = path.join(LIBRARY_ROOT, 'solutions');
 const solutions = EXERCISES.map(({ solution }) => solution!);
@@ -51,22 +52,18 @@ async function assertPasses(question: Question, source: string): Promise<void> {
   assert.equal(result, 'passed', `${message}\n${source}`);
 }
 
-/** Registers a test that the model answer passes, and that each wrong answer gets its feedback. */
-export function testModelAndWrongAnswers(question: Question): void {
-  test(
-    `${question.id} accepts the model answer, and explains what is wrong with wrong ones`,
-    needsSolutions,
-    async () => {
-      await assertPasses(question, modelOf(question));
-      for (const [from, to, feedback] of answers[question.id].wrong) {
-        const source = modelOf(question).replace(from, () => to);
-        assert.notEqual(source, modelOf(question), `The model answer doesn't contain ${from}.`);
-        const { result, message } = await judged(question, source);
-        assert.equal(result, 'failed', source);
-        assert.ok(message.includes(feedback), `${message}\n${source}`);
-      }
-    },
-  );
+/** Registers a test for each of the part's wrong answers, which has to fail with its feedback. */
+export function testWrongAnswers(question: Question, part: Part): void {
+  for (const [from, to, feedback] of wrongIn(part, answers[question.id].wrong)) {
+    const change = `${JSON.stringify(to)} instead of ${JSON.stringify(from)}`;
+    test(`${question.id} rejects ${change}`, needsSolutions, async () => {
+      const source = modelOf(question).replace(from, () => to);
+      assert.notEqual(source, modelOf(question), `The model answer doesn't contain ${from}.`);
+      const { result, message } = await judged(question, source);
+      assert.equal(result, 'failed', source);
+      assert.ok(message.includes(feedback), `${message}\n${source}`);
+    });
+  }
 }
 
 /** Registers a test that right answers pass although they differ from the model answer. */

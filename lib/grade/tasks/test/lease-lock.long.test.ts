@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import { stopTrackingPromises } from '../../../test/untracked-promises';
 import { challengeOf, runChallenge } from '../../test/challenge-cells';
+
+stopTrackingPromises();
 
 const { model } = challengeOf(3);
 

@@ -2,13 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { notAttempted } from '../../checks/question';
+import type { Wrong } from '../../test/parts';
 import type { TaskCheck } from '../task';
-
-/** A wrong answer, and what its verdict has to say. Wrong answers needn't have the right type. */
-type Wrong<Answer extends (...args: never[]) => unknown> = [
-  answer: (...args: Parameters<Answer>) => unknown,
-  reason: RegExp,
-];
 
 /** Tests that each right answer passes, and that each wrong one fails with its reason and a drawing. */
 export function testAnswers<Answer extends (...args: never[]) => unknown>(

@@ -1,4 +1,5 @@
 // Declares the tests of the repairs of a pull request in lesson 22.
+import type { Wrong } from '../../test/parts';
 import type { Code } from '../review/requirement';
 import type { Review } from '../review/review';
 import type { TaskCheck } from '../task';
@@ -9,7 +10,7 @@ export function testRepairs<Args extends unknown[]>(
   check: TaskCheck<Review<Args>>,
   decision: string,
   right: Record<string, NoInfer<Code<Args>>>,
-  wrong: Record<string, [NoInfer<Code<Args>>, RegExp]>,
+  wrong: Record<string, Wrong<NoInfer<Code<Args>>>>,
 ): void {
   testAnswers<Code<Args>>((code) => check({ decision, code }), right, wrong);
 }

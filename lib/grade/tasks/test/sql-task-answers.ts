@@ -1,6 +1,8 @@
 // Right and wrong answers to the tasks in SQL. Each task's first right answer is the model answer,
 // and its first wrong answer is the main mistake.
 import assert from 'node:assert/strict';
+import test from 'node:test';
+import { type Part, rightIn, type Slow, wrongIn } from '../../test/parts';
 import { checkFencedRead } from '../fenced-read';
 import { checkPublish } from '../publish';
 import { checkStoresToRepair } from '../repair';
@@ -11,7 +13,7 @@ interface Answers {
   check: TaskCheck<string>;
   right: string[];
   /** Each answer with the reason in its verdict, which must also have a drawing. */
-  wrong: [sql: string, reason: RegExp][];
+  wrong: [sql: string, reason: RegExp, speed?: Slow][];
 }
 
 const OVERLAP = /works on its own, but here it overlapped/;
@@ -60,6 +62,7 @@ const fencedRead: Answers = {
     [
       `${READ} AND fence <= $1 AND balance > 0 RETURNING balance`,
       /returned no rows.* the balance, which is -20/,
+      'slow',
     ],
     ['UPDATE account SET fence = $1 WHERE fence <= $1 RETURNING balance', /another account/],
     [
@@ -71,14 +74,20 @@ const fencedRead: Answers = {
       /highest token so far/,
     ],
     ['DELETE FROM account WHERE id = 7 AND fence <= $1 RETURNING balance', /only read it/],
-    [`${READ} AND $1 >= (SELECT fence FROM account WHERE id = 7) RETURNING balance`, OVERLAP],
+    [
+      `${READ} AND $1 >= (SELECT fence FROM account WHERE id = 7) RETURNING balance`,
+      OVERLAP,
+      'slow',
+    ],
     [
       `UPDATE account a SET fence = $1 FROM "account" b WHERE a.id = 7 AND b.id = 7 AND b.fence <= $1 RETURNING a.balance`,
       OVERLAP,
+      'slow',
     ],
     [
       `WITH u AS (${READ} AND fence <= $1 RETURNING id) SELECT balance FROM account JOIN u USING (id)`,
       /returned 100, but the balance is 150.*overlapped/,
+      'slow',
     ],
     [
       `WITH l AS (SELECT id FROM account WHERE id = 7 FOR UPDATE) UPDATE account SET fence = $1 WHERE id = (TABLE l) AND $1 >= (SELECT fence FROM ACCOUNT WHERE id = 7) RETURNING balance`,
@@ -135,27 +144,35 @@ const unlock: Answers = {
     [
       `MERGE INTO locks USING (SELECT) AS s ON name = $1 AND token = $2 WHEN MATCHED AND until = 'epoch' THEN DELETE WHEN MATCHED THEN UPDATE SET until = 'epoch'`,
       /B received token 1.*deleted the counter/,
+      'slow',
     ],
-    [`UPDATE locks SET until = now() AT TIME ZONE 'UTC' ${OWN}`, /in the future.* 8 hours behind/],
-    [`${FREE} ${OWN} AND until > timezone('UTC', now())`, /in the future.* 8 hours behind/],
-    [`UPDATE locks SET until = localtimestamp AT TIME ZONE 'UTC' ${OWN}`, /9 hours ahead/],
+    [
+      `UPDATE locks SET until = now() AT TIME ZONE 'UTC' ${OWN}`,
+      /in the future.* 8 hours behind/,
+      'slow',
+    ],
+    [`${FREE} ${OWN} AND until > timezone('UTC', now())`, /in the future.* 8 hours behind/, 'slow'],
+    [`UPDATE locks SET until = localtimestamp AT TIME ZONE 'UTC' ${OWN}`, /9 hours ahead/, 'slow'],
     [
       `UPDATE locks SET until = until - interval '1 year' ${OWN}`,
       /in the future.* lease of 100 years/,
+      'slow',
     ],
     [`${FREE} WHERE lower(name) = $1 AND token = $2`, /another lock/],
     [`${FREE} WHERE name LIKE $1 AND token = $2`, /another lock/],
     [`${FREE} WHERE starts_with(name, $1) AND token = $2`, /another lock/],
-    [`${FREE} WHERE name = $1 AND token <> $2 + 1`, /ended B's lease/],
+    [`${FREE} WHERE name = $1 AND token <> $2 + 1`, /ended B's lease/, 'slow'],
     [
       `${FREE}, token = $2 WHERE name = $1 AND (token = $2 OR until < now())`,
       /B received token 2.*lowered the counter/,
+      'slow',
     ],
-    [`${FREE} WHERE name = $1 AND $2 = (SELECT token FROM locks WHERE name = $1)`, OVERLAP],
-    [`${FREE} WHERE name IN (SELECT name FROM locks ${OWN} AND until > now())`, OVERLAP],
+    [`${FREE} WHERE name = $1 AND $2 = (SELECT token FROM locks WHERE name = $1)`, OVERLAP, 'slow'],
+    [`${FREE} WHERE name IN (SELECT name FROM locks ${OWN} AND until > now())`, OVERLAP, 'slow'],
     [
       `WITH mine AS (SELECT * FROM locks ${OWN}) ${FREE} FROM mine WHERE locks.name = mine.name`,
       OVERLAP,
+      'slow',
     ],
     [
       `MERGE INTO locks USING (SELECT name FROM locks ${OWN}) AS s ON locks.name = s.name WHEN MATCHED THEN UPDATE SET until = now()`,
@@ -200,13 +217,15 @@ const publish: Answers = {
     [
       `${SAVE} AND fence IN ($1, $1::bigint - 1) AND file < $2`,
       /Token 700 isn't stale.* changed nothing/,
+      'slow',
     ],
-    [`${SAVE} AND fence BETWEEN 1 AND $1 AND file < $2`, /`fence` was 0.* changed nothing/],
+    [`${SAVE} AND fence BETWEEN 1 AND $1 AND file < $2`, /`fence` was 0.* changed nothing/, 'slow'],
     [
       'UPDATE catalogue SET fence = fence + ($1 > fence)::int, file = $2 WHERE store = 17 AND fence <= $1 AND file < $2',
       /published file 300, but `fence` was 2 afterwards.* save token 700/,
+      'slow',
     ],
-    ['SELECT $1::int, $2::int', /should have been published/],
+    ['SELECT $1::int, $2::int', /should have been published/, 'slow'],
     [
       `${SAVE} AND fence < $1 AND file < $2`,
       /Token 1 isn't stale, because `fence` was 1.* changed nothing/,
@@ -214,6 +233,7 @@ const publish: Answers = {
     [
       `${SAVE} AND fence <= $1 AND file <= $2`,
       /already had file 2, so file 2 should have been rejected/,
+      'slow',
     ],
     [
       `${SAVE} AND (fence, file) < ($1, $2)`,
@@ -222,6 +242,7 @@ const publish: Answers = {
     [
       'UPDATE catalogue SET fence = $1, file = GREATEST(file, $2) WHERE store = 17 AND fence <= $1',
       /without changing anything.*changed `fence` from 2 to 3\.$/,
+      'slow',
     ],
     [`${SAVE} AND fence <= $1 AND file <> $2`, /already had file 2/],
     [`${SAVE} AND fence <= $1 AND file = $2 - 1`, /should have been published/],
@@ -237,8 +258,16 @@ const publish: Answers = {
       /without changing anything/,
     ],
     ['DELETE FROM catalogue WHERE store = 17 AND fence <= $1 AND file < $2', /deleted the row/],
-    [`${SAVE} AND file < $2 AND $1 >= (SELECT fence FROM catalogue WHERE store = 17)`, OVERLAP],
-    [`${SAVE} AND fence <= $1 AND $2 > (SELECT file FROM catalogue WHERE store = 17)`, OVERLAP],
+    [
+      `${SAVE} AND file < $2 AND $1 >= (SELECT fence FROM catalogue WHERE store = 17)`,
+      OVERLAP,
+      'slow',
+    ],
+    [
+      `${SAVE} AND fence <= $1 AND $2 > (SELECT file FROM catalogue WHERE store = 17)`,
+      OVERLAP,
+      'slow',
+    ],
     [
       `${SAVE} AND NOT EXISTS (SELECT FROM catalogue WHERE store = 17 AND (fence > $1 OR file >= $2))`,
       OVERLAP,
@@ -268,32 +297,52 @@ const repair: Answers = {
       /returned store 61.*`importer`\.$/,
     ],
     ['SELECT 17 WHERE false', /didn't return store 17/],
-    ['VALUES (17), (23), (64), (70), (75), (81), (95)', /didn't return store 18/],
-    [`${latest('store_id, entry DESC', BY_SCRIPTS)} UNION SELECT 99`, /no change to that store/],
-    [latest('store_id, entry', BY_SCRIPTS), /didn't return store 17/],
-    [latest('store_id', BY_SCRIPTS), /store \d+/],
-    [latest('store_id, entry DESC', `application = 'reprice.js'`), /didn't return store 75/],
-    [latest('store_id, entry DESC', `written_by <> 'importer'`), /returned store 90.*`admin`/],
-    [latest('store_id, entry DESC', `application LIKE '%.%'`), /didn't return store 95.*`scripts`/],
-    [`${JOINED} (store_id, fence) WHERE ${BY_SCRIPTS}`, /returned store 90.*`admin`/],
-    [`${JOINED} (store_id, file) WHERE ${BY_SCRIPTS}`, /returned store 93.*`importer`/],
+    ['VALUES (17), (23), (64), (70), (75), (81), (95)', /didn't return store 18/, 'slow'],
+    [
+      `${latest('store_id, entry DESC', BY_SCRIPTS)} UNION SELECT 99`,
+      /no change to that store/,
+      'slow',
+    ],
+    [latest('store_id, entry', BY_SCRIPTS), /didn't return store 17/, 'slow'],
+    [latest('store_id', BY_SCRIPTS), /store \d+/, 'slow'],
+    [
+      latest('store_id, entry DESC', `application = 'reprice.js'`),
+      /didn't return store 75/,
+      'slow',
+    ],
+    [
+      latest('store_id, entry DESC', `written_by <> 'importer'`),
+      /returned store 90.*`admin`/,
+      'slow',
+    ],
+    [
+      latest('store_id, entry DESC', `application LIKE '%.%'`),
+      /didn't return store 95.*`scripts`/,
+      'slow',
+    ],
+    [`${JOINED} (store_id, fence) WHERE ${BY_SCRIPTS}`, /returned store 90.*`admin`/, 'slow'],
+    [`${JOINED} (store_id, file) WHERE ${BY_SCRIPTS}`, /returned store 93.*`importer`/, 'slow'],
     [
       `${JOINED} (store_id, prices) WHERE ${BY_SCRIPTS}`,
       /returned store 96.*`importer`.*prices that match/,
+      'slow',
     ],
     ...['file, prices', 'fence, prices', 'fence, upload, file, prices'].map(
-      (columns): [string, RegExp] => [
+      (columns): [string, RegExp, Slow] => [
         `${JOINED} (store_id, ${columns}) WHERE ${BY_SCRIPTS}`,
         /returned store 98.*`admin`.*prices that match/,
+        'slow',
       ],
     ),
     [
       `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING bool_or(${BY_SCRIPTS}) AND NOT bool_or(written_by = 'admin') AND max(entry) = max(entry) FILTER (WHERE written_by <> 'importer')`,
       /didn't return store 95/,
+      'slow',
     ],
     [
       `SELECT store_id FROM catalogue_history WHERE ${BY_SCRIPTS} ORDER BY entry DESC LIMIT 1`,
       /didn't return/,
+      'slow',
     ],
     [
       `SELECT store_id FROM catalogue_history GROUP BY 1 HAVING max(written_by) = 'scripts'`,
@@ -314,4 +363,13 @@ export async function assertVerdict(check: TaskCheck<string>, sql: string, reaso
     html,
     check === checkStoresToRepair ? /The history of store/ : /data-run=.*"violation":/,
   );
+}
+
+/** Tests a part of the answers to one of the tasks. */
+export function testSqlAnswers(name: keyof typeof SQL_TASKS, part: Part): void {
+  const { check, right, wrong } = SQL_TASKS[name];
+  for (const sql of rightIn(part, right))
+    test(`${name} accepts ${sql}`, () => assertVerdict(check, sql));
+  for (const [sql, reason] of wrongIn(part, wrong))
+    test(`${name} rejects ${sql}`, () => assertVerdict(check, sql, reason));
 }

@@ -9,19 +9,19 @@ import { host } from '../../../real/importer/host';
 import type { Database } from '../../../real/servers/database';
 import { host as pageHost } from '../../../site/client/postgres/host';
 import { startPostgres as startPGlite } from '../../../site/client/postgres/postgres';
+import type { Part } from '../../test/parts';
+import { sharePostgres } from '../../test/shared-postgres';
 import { checkFencedRead } from '../fenced-read';
 import { checkPublish } from '../publish';
 import { checkStoresToRepair } from '../repair';
 import { checkUnlock } from '../unlock';
-import { assertVerdict, SQL_TASKS } from './sql-task-answers';
+import { assertVerdict, SQL_TASKS, testSqlAnswers } from './sql-task-answers';
 
 const servers: typeof import('../../../real/servers/postgres') = require('../../../real/servers/postgres');
 
-function testAnswers(): void {
-  for (const [name, { check, right, wrong }] of Object.entries(SQL_TASKS)) {
-    for (const sql of right) test(`${name} accepts ${sql}`, () => assertVerdict(check, sql));
-    for (const [sql, reason] of wrong)
-      test(`${name} rejects ${sql}`, () => assertVerdict(check, sql, reason));
+function testAnswers(...parts: Part[]): void {
+  for (const name of Object.keys(SQL_TASKS) as (keyof typeof SQL_TASKS)[]) {
+    for (const part of parts) testSqlAnswers(name, part);
   }
 
   test("PostgreSQL's errors are reported with the meaning of the parameters", async () => {
@@ -134,21 +134,10 @@ function testDrawings(): void {
 }
 
 describe('on a server', () => {
-  // The checks share one server, because starting it takes much longer than a check.
-  let postgres: Database;
-  before(async () => {
-    postgres = await servers.startPostgres();
-    mock.method(servers, 'startPostgres', async () => {
-      await postgres.query('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
-      return { ...postgres, end: async () => {} };
-    });
-  });
-  after(() => {
-    mock.restoreAll();
-    return postgres.end();
-  });
+  sharePostgres();
 
-  testAnswers();
+  // `npm test` runs the quick part on a server.
+  testAnswers('long');
   testDrawings();
 
   test('the other transaction is really open, so no verdict mentions a simulation', async () => {
@@ -182,7 +171,7 @@ describe('on a page', () => {
   });
   after(() => mock.restoreAll());
 
-  testAnswers();
+  testAnswers('quick', 'long');
 
   test("a database keeps its time zone, which doesn't affect another database", async () => {
     const [first, second] = [await startPGlite(), await startPGlite()];

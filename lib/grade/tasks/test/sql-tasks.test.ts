@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { needsPostgres } from '../../../test/needs';
 import { needsShipped, shipped } from '../../../test/shipped';
 import { notAttempted, SetupError } from '../../checks/question';
 import { checkFencedRead } from '../fenced-read';
 import { checkPublish } from '../publish';
 import { checkStoresToRepair } from '../repair';
-import { checkUnlock, LOCKS_SCHEMA } from '../unlock';
-import { assertVerdict, SQL_TASKS } from './sql-task-answers';
+import { LOCKS_SCHEMA } from '../unlock';
+import { SQL_TASKS } from './sql-task-answers';
 
 const servers: typeof import('../../../real/servers/postgres') = require('../../../real/servers/postgres');
 
@@ -44,10 +43,6 @@ test("a connection that fails during the statement isn't blamed on the answer", 
   }));
   await assert.rejects(checkFencedRead(answer), SetupError);
 });
-
-test('a release that is safe only on one connection fails on a real server', needsPostgres, () =>
-  assertVerdict(checkUnlock, ...SQL_TASKS.unlock.wrong.at(-1)!),
-);
 
 const LESSON = 'notebooks/12-where-tokens-come-from.ipynb';
 

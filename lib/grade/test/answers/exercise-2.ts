@@ -168,12 +168,13 @@ export const exercise2: Record<string, Answers> = {
        const addJob = (account: any, amount: number) => new Job(account, amount)[Symbol.iterator]();`,
     ],
     wrong: [
-      ['seen = await account.read();\n  }', '}', "hadn't finished"],
+      ['seen = await account.read();\n  }', '}', "hadn't finished", 'slow'],
       ['seen = await account.read();\n  }', "throw 'refused'; }", 'threw `refused` when'],
       [
         'seen = await account.read();\n  }',
         'seen = account.read() as any;\n  }',
         'no `await` before your call to `read`',
+        'slow',
       ],
       ['written = await', 'written =', 'no `await` before your call to `write`'],
       [
@@ -201,6 +202,7 @@ export const exercise2: Record<string, Answers> = {
         'let seen',
         'for (;;) await new Promise((resolve) => setTimeout(resolve, 1)); let seen',
         "hadn't finished",
+        'slow',
       ],
     ],
   },
@@ -319,11 +321,13 @@ export const exercise2: Record<string, Answers> = {
         'this.untilMs = this.askedMs',
         'this.untilMs ||= this.askedMs',
         'returned `false`, but it should return `true`.',
+        'slow',
       ],
       [
         'this.askedMs + 10_000',
         'Math.max(this.askedMs, this.untilMs) + 10_000',
         'returned `true`, but it should return `false`.',
+        'slow',
       ],
       [
         'this.askedMs + 10_000',

@@ -71,6 +71,7 @@ export const exercise3: Record<string, Answers> = {
         'return { courier, token };',
         'return { courier, token: replaces ? token : row.token };',
         'A assigns Kim with token 1 and `replaces` set',
+        'slow',
       ],
       [
         'isFree || (replaces && !isStale)',
@@ -115,7 +116,7 @@ export const exercise3: Record<string, Answers> = {
         'String(Math.random())',
         'Ann received 2 receipts for order 7.',
       ],
-      ['receipt.order', 'receipt.text', 'Orders 7 and 8 have the same text'],
+      ['receipt.order', 'receipt.text', 'Orders 7 and 8 have the same text', 'slow'],
       ['receipt.order', 'receipt.customer + receipt.text', 'Orders 7 and 8 have the same text'],
       ['return await', 'return; await', 'Ann received no receipt for order 7.'],
       ['receipt.order', 'receipt.order + Date.now()', 'Ann received 2 receipts'],
@@ -206,13 +207,14 @@ export const exercise3: Record<string, Answers> = {
         'const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: row.total',
         'const { total } = await day.read();\n    const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: total',
         'it is 90.',
+        'slow',
       ],
       [
         'transfers: [row.total]',
         'total: 0, transfers: [70]',
         '`book` returned `true` for a payout of 30, so the bank should pay 100, but it paid 70.',
       ],
-      ['row.total + amount', 'row.total + 30', 'it is 130.'],
+      ['row.total + amount', 'row.total + 30', 'it is 130.', 'slow'],
       [
         'return !isClosed;',
         'return true;',
