@@ -5,6 +5,9 @@
 const AS_TEXT = { type: 'file', format: 'text' };
 const AS_NOTEBOOK = { type: 'notebook', format: 'json' };
 
+/** A suspended server never replies, and the learner has to be told that nothing is being saved. */
+const READ_TIMEOUT_MS = 10_000;
+
 /** Some hubs' servers give no hash. @param {FileModel} file */
 export const versionOf = (file) => file.hash ?? file.last_modified;
 
@@ -16,7 +19,7 @@ export function diskFor(contents, context) {
   };
   /** @param {string} path @param {object} form */
   const get = async (path, form) => {
-    const file = await contents.get(path, { ...form, content: true, hash: true });
+    const file = await withTimeout(contents.get(path, { ...form, content: true, hash: true }));
     stopIfClosed();
     // This only keeps the time of the last save in the tab's tooltip up to date.
     if (path === context.path) context._updateContentsModel?.({ ...file, ...AS_NOTEBOOK });
@@ -49,6 +52,14 @@ export function diskFor(contents, context) {
       }
     },
   };
+}
+
+/** @template Reply @param {Promise<Reply>} request @returns {Promise<Reply>} */
+function withTimeout(request) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => reject(new Error("The server didn't reply.")), READ_TIMEOUT_MS);
+    request.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }
 
 /** Returns the HTTP status of a failed request, or `undefined` if there was no reply. @param {unknown} error @returns {number | undefined} */

@@ -8,7 +8,7 @@ export class GuardedFile {
   #disk;
   /** The version that this tab may replace. @type {string | undefined} */
   #knownVersion;
-  /** The cells' text in each write that was sent after that version. @type {Set<string | undefined>} */
+  /** The cells' text in each of our writes that no read has found yet. @type {Set<string | undefined>} */
   #unconfirmedWrites = new Set();
 
   /**
@@ -53,15 +53,15 @@ export class GuardedFile {
     const isWritten = await this.#disk.write(this.path(), content, file?.version);
     // The file changed after our read, so we look at it again.
     if (!isWritten) return this.write(content);
+    // Our write has created a version that we don't know yet. If this read fails, the next one learns it.
     this.#knownVersion = undefined;
-    // This read only learns the new version. If it fails, the next read does that instead.
     await this.read().catch(() => {});
     return true;
   }
 
   /**
    * The reply to a write has no version, and it may be lost, so we recognise our own writes by their
-   * text. On a full disk, a write can also leave the file empty.
+   * text. An empty file counts as ours too if we have tried to write it, because a full disk has that effect.
    *
    * @param {string} text
    */

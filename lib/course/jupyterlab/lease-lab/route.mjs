@@ -19,13 +19,17 @@ export function upNext(course) {
 const isVisited = ({ isDone, isRead }) => isDone || isRead;
 
 /**
- * Returns whether the learner skipped most of the unstarred notebooks on the way to their latest
- * starred lesson. One extra lesson or one postponed exercise therefore doesn't change their route.
+ * Returns whether the learner has skipped clearly more than they have added to the two-hour path. One
+ * extra lesson, one unsolved task or one postponed exercise therefore doesn't change their route.
  *
  * @param {Stop[]} behind the notebooks before the first starred lesson that they haven't visited
  */
 function followsStars(behind) {
   const lastStar = behind.findLastIndex(({ shortPath }) => shortPath);
-  const unstarred = behind.slice(0, lastStar + 1).filter(({ shortPath }) => !shortPath);
-  return unstarred.filter(isVisited).length < unstarred.length / 2;
+  // Skipping a starred lesson's tasks counts too.
+  const skipped = behind
+    .slice(0, lastStar + 1)
+    .filter((notebook) => (notebook.shortPath ? !notebook.isDone : !isVisited(notebook)));
+  const added = behind.filter((notebook) => !notebook.shortPath && isVisited(notebook));
+  return skipped.length > added.length + 1;
 }

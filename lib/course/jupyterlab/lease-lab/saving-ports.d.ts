@@ -8,7 +8,7 @@ export interface Notebook {
  * - `saved`: the file has all of the tab's work.
  * - `edited`: the tab has work that no file has yet.
  * - `saving`: a write is under way.
- * - `loading`: the tab may be about to get the file's cells.
+ * - `loading`: the file is being read, in order to replace the tab's cells.
  * - `conflict`: somebody else has changed the file, so the tab saves to a copy until the learner
  *   chooses a version.
  * - `failed`: the last write failed, and no later write has succeeded.

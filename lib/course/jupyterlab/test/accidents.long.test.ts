@@ -138,6 +138,14 @@ describe('an accident in JupyterLab', needsBrowser, () => {
     await learner.until('the banner is gone', () => banner().isHidden());
   });
 
+  test('a server that never replies is reported too', async () => {
+    const file = await open('suspended');
+    await lab.page.route(`**/api/contents/${file}?*`, () => {}, { times: 1 });
+    await typeOn(' waiting');
+    await banner().getByText("can't be reached").waitFor();
+    await untilOnDisk(() => [file], '// start waiting');
+  });
+
   test('an old tab stays open if its file has been deleted', async () => {
     const [first, ...others] = manifest.slice(0, 5).map(({ file }) => file);
     const tabOf = (file: string) => lab.page.locator(`.lm-TabBar-tab[title*="${file}"]`);

@@ -81,9 +81,19 @@ describe('a key in command mode', needsBrowser, () => {
   test('changes nothing as part of a line that is typed after Ctrl+Enter', async () => {
     await learner.click(CELLS['an answer']);
     await press('Control+Shift+Minus', 'ControlOrMeta+Enter');
-    await lab.page.keyboard.type("const maxDelay = 1000; myOrdering = 'APABBAB';");
+    await lab.page.keyboard.type("const maxDelay = 1000;\nmyOrdering = 'APABBAB';\nconst b");
+    await learner.press('Backspace', 'Alt', 'b', 'Enter', 'b');
     await learner.untilStill();
     assert.deepEqual(await cells(), shipped);
+    assert.deepEqual(await lab.page.locator('.jp-Dialog').allInnerTexts(), []);
+  });
+
+  test('adds only one empty cell as part of a line that begins with A', async () => {
+    await select(CELLS['a check']);
+    await lab.page.keyboard.type('await sleep(1000);\nawait check();');
+    await learner.untilStill();
+    const others = (await cells()).filter((cell) => !cell.endsWith(' code '));
+    assert.deepEqual([others, (await cells()).length], [shipped, shipped.length + 1]);
     assert.deepEqual(await lab.page.locator('.jp-Dialog').allInnerTexts(), []);
   });
 

@@ -10,6 +10,8 @@ const CASES: Record<string, { done: string; read?: string; next: string | undefi
   'a learner who has had no choice of route yet': { done: START, next: '05' },
   'an early look at the summary': { done: '00 99', next: '01' },
   'an unsolved task on the full course': { done: '00 01 02', read: '03 04 05', next: '03' },
+  'one unsolved task': { done: '00 01 02 04', read: '03', next: '03' },
+  'a reader who skips the first tasks': { done: '00 01 02', read: '03 04', next: '08' },
   'the first skip to a starred lesson': { done: `${START} 08`, next: '09' },
   'the middle of the path': { done: `${START} 08 09 11 13`, next: '22' },
   'the path without its tasks': { done: '00 01 02 08', read: '03 04 09', next: '11' },

@@ -121,7 +121,7 @@ describe('saving in JupyterLab', needsBrowser, () => {
     const request = await startSave(file);
     await request.fulfill({ status: 500, json: { message: 'No space left on device' } });
     await untilSaved();
-    assert.match(await banner().innerText(), /No space left on device.*Save again/);
+    assert.match(await banner().innerText(), /No space left on device.*save again/);
     assert.deepEqual([course.cells(file).mine, await isDirty()], ['// empty', true]);
 
     await requestSave();
