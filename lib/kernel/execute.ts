@@ -244,7 +244,7 @@ export class Executor {
     if (notice) {
       this.#publish({
         type: 'display_data',
-        content: { data: { 'text/plain': notice }, metadata: {} },
+        content: { data: { 'text/plain': notice, 'text/markdown': notice }, metadata: {} },
       });
     }
     return undefined;
