@@ -52,6 +52,6 @@ for entry in entries:
         keep_copy(file)
     file.parent.mkdir(exist_ok=True)
     write(file, text)
-    print(f"{file} has been restored, {state}. If it is open in JupyterLab, choose File > Reload Notebook from Disk.")
+    print(f"{file} has been restored, {state}. If JupyterLab still shows your version, choose File > Reload Notebook from Disk.")
 if unavailable:
     raise SystemExit(f"This course has no unedited copy of {', '.join(unavailable)}: take one from your download.")
