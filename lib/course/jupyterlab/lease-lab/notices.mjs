@@ -3,14 +3,17 @@
 
 const SHOWN_FOR_MS = 8_000;
 
-/** The id of the last notice with each text. @type {Map<string, string>} */
-const ids = new Map();
+/** The last notice with each text. @type {Map<string, { id: string, atMs: number }>} */
+const notices = new Map();
 
-/** Shows a notice, in place of an earlier notice with the same text. @param {Packages} packages @param {string} text */
+/** Shows a notice, unless the same one is still on the screen. @param {Packages} packages @param {string} text */
 export function notify({ Notification }, text) {
-  const earlier = ids.get(text);
-  if (earlier) Notification.dismiss(earlier);
-  ids.set(text, Notification.info(text, { autoClose: SHOWN_FOR_MS }));
+  const earlier = notices.get(text);
+  if (earlier && Date.now() - earlier.atMs < SHOWN_FOR_MS) return;
+  // JupyterLab would otherwise list every repetition in its notification centre.
+  if (earlier) Notification.dismiss(earlier.id);
+  const id = Notification.info(text, { autoClose: SHOWN_FOR_MS });
+  notices.set(text, { id, atMs: Date.now() });
 }
 
 /**

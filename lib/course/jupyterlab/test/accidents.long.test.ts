@@ -61,6 +61,30 @@ describe('an accident in JupyterLab', needsBrowser, () => {
     return file;
   }
 
+  // This test comes first, so that its notice is the first one that the page shows.
+  test('typing goes on through a restart of the server, and is then saved', async () => {
+    const file = await open('restarted');
+    await lab.interruptServer(async () => {
+      await typeOn(' during');
+      // JupyterLab notices the outage when it next asks for its sessions.
+      await lab.page.evaluate(
+        'jupyterapp.serviceManager.sessions.refreshRunning().catch(() => {})',
+      );
+      await learner.until('the banner is shown', () => banner().isVisible());
+      await learner.until('the outage is reported', () => notice('npm start').first().isVisible());
+      await lab.page.screenshot({ path: 'test-results/an outage.png' });
+      const [below, above] = [
+        await banner().boundingBox(),
+        await notice('npm start').boundingBox(),
+      ];
+      assert.ok(above!.y + above!.height <= below!.y, 'The notice covers the banner.');
+      await typeOn(' the outage');
+    });
+    await untilOnDisk(() => [file], '// start during the outage');
+    await learner.until('the banner is gone', () => banner().isHidden());
+    assert.deepEqual(await dialog().allInnerTexts(), []);
+  });
+
   test('a rename during a conflict overwrites neither version', async () => {
     await openWithConflict('old');
     await lab.page.evaluate(() =>
@@ -156,21 +180,23 @@ describe('an accident in JupyterLab', needsBrowser, () => {
     assert.equal(await tabOf(first).count(), 1);
   });
 
-  test('typing goes on through a restart of the server, and is then saved', async () => {
-    const file = await open('restarted');
-    await lab.interruptServer(async () => {
-      await typeOn(' during');
-      // JupyterLab notices the outage when it next asks for its sessions.
-      await lab.page.evaluate(
-        'jupyterapp.serviceManager.sessions.refreshRunning().catch(() => {})',
-      );
-      await learner.until('the banner is shown', () => banner().isVisible());
-      await learner.until('the outage is reported', () => notice('npm start').first().isVisible());
-      await lab.page.screenshot({ path: 'test-results/an outage.png' });
-      await typeOn(' the outage');
+  test('a cell runs again soon after a restart of the server', async () => {
+    await open('rerun');
+    // After a long outage, JupyterLab itself asks for its sessions and kernels only every few minutes.
+    await lab.page.evaluate(() => {
+      const { sessions, kernels } = window.jupyterapp.serviceManager;
+      const frequency = { interval: 300_000, max: 300_000, backoff: false };
+      for (const manager of [sessions, kernels]) manager._pollModels.frequency = frequency;
+      return Promise.all([sessions.refreshRunning(), kernels.refreshRunning()]);
     });
-    await untilOnDisk(() => [file], '// start during the outage');
-    await learner.until('the banner is gone', () => banner().isHidden());
+    await lab.interruptServer(async () => {});
+    const kernel = learner.notebook.locator('.jp-Toolbar-kernelName');
+    await learner.until('the kernel is gone', async () =>
+      /No Kernel/.test(await kernel.innerText()),
+    );
+    await lab.type('mine', '6 * 7');
+    await learner.press('ControlOrMeta+Enter');
+    await learner.notebook.locator('.jp-OutputArea', { hasText: '42' }).waitFor();
     assert.deepEqual(await dialog().allInnerTexts(), []);
   });
 });

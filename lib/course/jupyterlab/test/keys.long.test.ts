@@ -97,11 +97,9 @@ describe('a key in command mode', needsBrowser, () => {
     assert.deepEqual(await lab.page.locator('.jp-Dialog').allInnerTexts(), []);
   });
 
-  test("still converts, deletes and restores the learner's own cell", async () => {
+  test("still deletes, restores and converts the learner's own cell", async () => {
     await addOwnCell();
-    await press('m');
-    const withNote = await cells();
-    assert.ok(withNote.some((cell) => cell.endsWith('markdown // mine')));
+    const withOwn = await cells();
     // Keys as quick as ours would otherwise count as one step for Z.
     await lab.page.evaluate(
       'jupyterapp.shell.currentWidget.model.sharedModel.undoManager.stopCapturing()',
@@ -109,7 +107,10 @@ describe('a key in command mode', needsBrowser, () => {
     await press('d', 'd');
     assert.deepEqual(await cells(), shipped);
     await press('z');
-    assert.deepEqual(await cells(), withNote);
+    assert.deepEqual(await cells(), withOwn);
+    await select(withOwn.find((cell) => cell.endsWith('// mine'))!.split(' ')[0]);
+    await press('m');
+    assert.ok((await cells()).some((cell) => cell.endsWith('markdown // mine')));
   });
 
   test("doesn't merge the learner's cell into ours, or remove it from afar", async () => {
