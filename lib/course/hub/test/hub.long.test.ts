@@ -126,7 +126,8 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
   test("a student can't use another student's database or files, or change the library", async () => {
     const cell = 'ts-figure-shopstream';
     await firstLab.type(cell, 'console.log(new URL(db.url).port)');
-    const port = Number(await firstLab.run(cell));
+    // This cell is above the definition of `db`, so the kernel's notice comes before the port.
+    const [, port] = /^(\d+)$/m.exec(await firstLab.run(cell))!;
     await secondLab.type(
       cell,
       `import pg from 'pg'; const other = new URL(db.url); other.port = '${port}'; await new pg.Client(other.href).connect()`,
