@@ -14,6 +14,7 @@ const CELLS = {
   'an answer': 'ts-answer',
   'a check': 'ts-check-1-5-myordering',
 };
+const BOARD = 'ts-const-failover-world-master-string-repli';
 const STRAY_KEYS = [
   ...'x m r y 1 d,d c,v Shift+M Control+Shift+M Control+Backspace'.split(' '),
   ...'Control+Shift+ArrowUp Control+Shift+ArrowDown Shift+ArrowDown,x'.split(' '),
@@ -136,7 +137,7 @@ describe('a key in command mode', needsBrowser, () => {
   test("makes a board's move straight after Shift+Enter, which still works afterwards", async () => {
     await lab.open(fileOf('09'));
     const before = await cells();
-    const result = await learner.run('ts-const-failover-world-master-string-repli');
+    const result = await learner.run(BOARD);
     const board = result.frameLocator('iframe');
     await board.locator('#X').waitFor();
     await learner.untilStill();
@@ -144,6 +145,26 @@ describe('a key in command mode', needsBrowser, () => {
     assert.deepEqual(await cells(), before);
     assert.ok(await board.locator('#X').isDisabled());
     await press('Backspace', 'Backspace');
+    assert.ok(await board.locator('#undo').isDisabled());
+    await lab.pressShiftEnter();
+  });
+
+  test('makes its move later if the cell is still running or its board is still loading', async () => {
+    await lab.open(fileOf('09'));
+    const before = await cells();
+    await learner.click(BOARD);
+    let allowLoading!: () => void;
+    const allowed = new Promise<void>((resolve) => (allowLoading = resolve));
+    await lab.page.route('**/play.html', (route) => allowed.then(() => route.continue()));
+    await press('Shift+Enter', 'a');
+    const board = (await learner.untilRun(BOARD)).frameLocator('iframe');
+    await press('x');
+    allowLoading();
+    assert.deepEqual(await cells(), before);
+    await board.locator('#X:disabled').waitFor();
+    await press('Backspace');
+    assert.ok(await board.locator('#undo').isEnabled(), 'Both moves were made.');
+    await press('Backspace');
     assert.ok(await board.locator('#undo').isDisabled());
     await lab.pressShiftEnter();
   });
