@@ -37,8 +37,8 @@ export function describeMisplaced(
 
 function describeRedefined(name: string, place: string, cellId: string): string {
   // A lesson may reuse a name on purpose, so the learner is asked to change only their own cells.
-  const remedy = isAddedCell(cellId) ? 'delete or rename the one below' : 'run its cell again';
-  return `\`${name}\` has been redefined further down, and the new definition has replaced the one above. The new definition is ${place}. To use the definition above, ${remedy}, and then rerun this cell.`;
+  const remedy = isAddedCell(cellId) ? 'delete or rename the new definition' : 'run its cell again';
+  return `\`${name}\` has been redefined further down, and the new definition has replaced the definition above. The new definition is ${place}. To use the definition above, ${remedy}, and then rerun this cell.`;
 }
 
 function describeOnlyBelow(name: string, place: string): string {

@@ -29,7 +29,7 @@ Save your notebooks first. Each file that changes is copied to ${STATE}/backups.
 
 // On a JupyterHub, the learner doesn't start JupyterLab, and can only reload the notebooks.
 const RELOAD =
-  "If a notebook is open in JupyterLab, don't save it. Choose File > Reload Notebook from Disk, and restart its kernel.";
+  'If a notebook is open in JupyterLab, restart its kernel. If its tab still shows the old version, choose File > Reload Notebook from Disk before you edit it.';
 const SHARE = 'To give the new library to all users, run `sudo npm run share` as you did before.';
 const RESTART = 'If you started JupyterLab with `npm start`, stop it and run that command again.';
 const AFTER_AN_UPDATE =

@@ -100,7 +100,7 @@ test('a rebase of two commits to one answer ends with the later one', (t) => {
 test('a rescue that changes notebooks warns of an open JupyterLab', (t) => {
   const { mine } = courses(t);
   mine.sh(STASH);
-  assert.match(mine.run('node', MAIN), /don't save it.*Reload Notebook from Disk/);
+  assert.match(mine.run('node', MAIN), /old version.*Reload Notebook from Disk/);
 });
 
 test('work from before and after a conflict is kept', (t) => {

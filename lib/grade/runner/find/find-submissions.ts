@@ -197,7 +197,7 @@ async function reasonToLeaveOut(entry: Entry): Promise<string | undefined> {
   if (!entry.name.includes('.kept-')) return undefined;
   return entry.kind === 'file' && (await isFromPrototype(entry))
     ? 'a backup of a notebook from the prototype, which you can grade with: npm run legacy -- grade FILE'
-    : 'a backup that npm run reset or npm run update made';
+    : 'a backup that JupyterLab, npm run reset or npm run update made';
 }
 
 async function solutionsIn(entries: Entry[]): Promise<Entry[]> {
