@@ -11,6 +11,7 @@ import { TypeService } from '../client/types/service';
 import { button, cellOf, pagesIn, run, Site, type } from './site';
 
 const notebooks = readCourse();
+const SOURCE_PAGE = /\.\w+\.html$/;
 
 describe('every page', needsBrowser, () => {
   const site = new Site();
@@ -58,6 +59,7 @@ describe('every page', needsBrowser, () => {
     test(`axe finds nothing, and nothing is cut off: ${colorScheme}, ${width} px`, async () => {
       const page = await site.open('index.html', options);
       const faults = [];
+      const judgedKinds = new Set<string>();
       for (const name of [...pagesIn(site.directory), 'play.html#WRITES_ONLY,AAPBBAB']) {
         await page.goto(site.url(name));
         // Also the results that appear only after Run.
@@ -69,7 +71,12 @@ describe('every page', needsBrowser, () => {
             .locator('.result')
             .evaluate((result, html) => (result.innerHTML = html), await savedOutput(cell));
         }
-        faults.push(...(await faultsOf(page)).map((fault) => `${name}: ${fault}`));
+        // The pages of source files share a template, so axe judges one only if it has a new kind of element.
+        const kinds = SOURCE_PAGE.test(name) ? await kindsOfElements(page) : [name];
+        const isNew = kinds.some((kind) => !judgedKinds.has(kind));
+        for (const kind of kinds) judgedKinds.add(kind);
+        const found = await (isNew ? faultsOf(page) : cutOffIn(page));
+        faults.push(...found.map((fault) => `${name}: ${fault}`));
       }
       assert.deepEqual(faults, []);
     });
@@ -100,6 +107,19 @@ async function faultsOf(page: Page): Promise<string[]> {
   const { violations } = await page.evaluate<AxeResults>(
     "axe.run({ resultTypes: ['violations'], iframes: false })",
   );
+  return [
+    ...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
+    ...(await cutOffIn(page)),
+  ];
+}
+
+function kindsOfElements(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('*')].map((each) => `${each.tagName} ${each.classList.value}`),
+  );
+}
+
+async function cutOffIn(page: Page): Promise<string[]> {
   const cutOff = await page.evaluate(() =>
     [...document.querySelectorAll('main, main :is(table, pre, svg, img, p)')]
       .filter((each) => each.getBoundingClientRect().right > innerWidth)
@@ -110,7 +130,7 @@ async function faultsOf(page: Page): Promise<string[]> {
   );
   if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
     cutOff.push('it scrolls sideways');
-  return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), ...cutOff];
+  return cutOff;
 }
 
 /** A game sets its frame's height, and Vega measures text only in a browser. A chart's numbers stay. */
