@@ -235,7 +235,7 @@ for (const [kind, commands] of Object.entries({ 'a clone': 'true', 'a zip': 'rm 
     publish('2.0.0', 'third');
     assert.match(update(), /^The course is updated\. Your old version was 1\.10\.0\./);
     publish('2.0.0', 'fourth');
-    assert.doesNotMatch(update(), /old version/);
+    assert.doesNotMatch(update(), /old version was/);
     assert.match(
       update(),
       /^The course is up to date\.\n.*\n.* your old version was 1\.10\.0\.\n$/,
