@@ -1,5 +1,5 @@
 // What a learner does in JupyterLab, through a browser. The server needs `--expose-app-in-browser`.
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 
 declare const window: any; // in the page
 
@@ -30,6 +30,11 @@ export class JupyterLabPage {
       (name) => window.jupyterapp.commands.execute('apputils:change-theme', { theme: name }),
       theme,
     );
+    // The command returns early. Behind its splash screen, JupyterLab then hides every tab for a
+    // moment, which loses the focus.
+    await this.page
+      .locator(`body[data-jp-theme-name="${theme}"]:not(:has(#jupyterlab-splash))`)
+      .waitFor({ state: 'attached' });
   }
 
   kernels(): Promise<{ preferred: string; all: string[] }> {
@@ -72,14 +77,36 @@ export class JupyterLabPage {
 
   /** Runs all cells and saves; returns the errors that they gave. */
   async runAndSave(): Promise<string[]> {
-    return this.page.evaluate(async () => {
+    const errors = await this.page.evaluate(async () => {
       const { commands, shell } = window.jupyterapp;
       await commands.execute('notebook:run-all-cells');
       await commands.execute('docmanager:save');
-      return shell.currentWidget.content.widgets
+      const { content } = shell.currentWidget;
+      // Run All may return before JupyterLab has scrolled to the last cell and focused it. That would
+      // take the test's next click or keys away from a board, so we finish the scroll here.
+      await content.scrollToItem(content.activeCellIndex).catch(() => {});
+      return content.widgets
         .flatMap((cell: any) => cell.model.outputs?.toJSON() ?? [])
         .filter((output: any) => output.output_type === 'error')
         .map((output: any) => `${output.ename}: ${output.evalue}`);
+    });
+    await this.untilStill();
+    return errors;
+  }
+
+  /** The notebook in front. */
+  get notebook(): Locator {
+    return this.page.locator('.jp-NotebookPanel:not(.lm-mod-hidden)');
+  }
+
+  /** Waits until the notebook has neither moved nor grown for twenty frames. */
+  async untilStill(): Promise<void> {
+    await this.notebook.locator('.jp-WindowedPanel-outer').evaluate(async (node) => {
+      for (let [last, frames] = ['', 0]; frames < 20;) {
+        await new Promise(window.requestAnimationFrame);
+        const now = `${node.scrollTop} ${node.scrollHeight}`;
+        [last, frames] = [now, now === last ? frames + 1 : 0];
+      }
     });
   }
 
