@@ -72,7 +72,7 @@ async function runTests(values: Values<typeof OPTIONS>, words: string[]): Promis
 
   const total = String(waiting.length);
   const sum: Tally = { passed: 0, failed: 0, skipped: 0 };
-  const failedJobs: string[] = [];
+  const failedJobs: { name: string; details: string }[] = [];
   const skipReasons: string[] = [];
   let ended = 0;
   async function work(): Promise<void> {
@@ -85,8 +85,9 @@ async function runTests(values: Values<typeof OPTIONS>, words: string[]): Promis
       const number = String(++ended).padStart(total.length);
       console.log(`${number}/${total} ${describeJob(job, tally, Date.now() - startedAtMs)}`);
       if (tally.failed === 0) continue;
-      failedJobs.push(job.name);
-      console.log(`\n${detailsIn(output).replace(/^(?=.)/gm, '    ')}\n`);
+      const details = `\n${detailsIn(output).replace(/^(?=.)/gm, '    ')}\n`;
+      failedJobs.push({ name: job.name, details });
+      console.log(details);
     }
   }
   await Promise.all(
@@ -99,7 +100,11 @@ async function runTests(values: Values<typeof OPTIONS>, words: string[]): Promis
     console.log(`${count} skipped: ${reason}`);
   }
   if (failsForSkips) console.log('With --no-skips, a skipped test fails the run.');
-  for (const name of failedJobs) console.log(`✗ ${name}`);
+  for (const { name, details } of failedJobs) {
+    console.log(`✗ ${name}`);
+    // Of a long run's log, a terminal or a CI service may keep only the end.
+    if (scope === 'all') console.log(details);
+  }
   console.log(closingLine(sum));
   process.exitCode = failedJobs.length > 0 || failsForSkips ? 1 : 0;
 }
