@@ -199,4 +199,15 @@ describe('an accident in JupyterLab', needsBrowser, () => {
     await learner.notebook.locator('.jp-OutputArea', { hasText: '42' }).waitFor();
     assert.deepEqual(await dialog().allInnerTexts(), []);
   });
+
+  test('the server ends even if it is stopped while a page is loading', async () => {
+    // Every page asks for the export formats, which a new server takes a second to list in a thread.
+    await lab.interruptServer(async () => {});
+    const isPending = await lab.page.evaluate(() => {
+      const formats = fetch('/api/nbconvert').catch(() => {});
+      return Promise.race([formats.then(() => false), fetch('/api/status').then(() => true)]);
+    });
+    assert.ok(isPending);
+    await assert.doesNotReject(lab.interruptServer(async () => {}));
+  });
 });

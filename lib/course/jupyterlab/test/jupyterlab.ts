@@ -1,4 +1,5 @@
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -9,6 +10,8 @@ import { JupyterLabPage } from './jupyterlab-page';
 import { copyShippedCourse } from '../../test/scratch';
 import { untilListening } from '../../test/terminal';
 import { writeShipped } from '../../../test/shipped';
+
+const STOP_TIMEOUT_MS = 60_000;
 
 /** JupyterLab as `npm start` opens it, in a browser, on a copy of the course as it was shipped. */
 export class JupyterLab extends JupyterLabPage {
@@ -76,9 +79,13 @@ export class JupyterLab extends JupyterLabPage {
   }
 
   private async stopServer(): Promise<void> {
-    if (this.server?.exitCode !== null) return;
-    this.server.kill();
-    await new Promise((ended) => this.server!.once('close', ended));
+    const { server } = this;
+    if (!server || server.exitCode !== null || server.signalCode !== null) return;
+    server.kill();
+    const timer = setTimeout(() => server.kill('SIGKILL'), STOP_TIMEOUT_MS);
+    const [, signal] = await once(server, 'close');
+    clearTimeout(timer);
+    if (signal === 'SIGKILL') throw new Error("JupyterLab didn't end when it was asked to.");
   }
 
   private async startServer(port?: number): Promise<string> {
