@@ -90,18 +90,14 @@ export class JupyterLabPage {
         .filter((output: any) => output.output_type === 'error')
         .map((output: any) => `${output.ename}: ${output.evalue}`);
     });
-    await this.untilStill();
+    const id = await this.page.evaluate(() => window.jupyterapp.shell.currentWidget.id);
+    await this.untilStill(this.page.locator(`#${id}`));
     return errors;
   }
 
-  /** The notebook in front. */
-  get notebook(): Locator {
-    return this.page.locator('.jp-NotebookPanel:not(.lm-mod-hidden)');
-  }
-
-  /** Waits until the notebook has neither moved nor grown for twenty frames. */
-  async untilStill(): Promise<void> {
-    await this.notebook.locator('.jp-WindowedPanel-outer').evaluate(async (node) => {
+  /** Waits until a notebook has neither moved nor grown for twenty frames. */
+  async untilStill(notebook: Locator): Promise<void> {
+    await notebook.locator('.jp-WindowedPanel-outer').evaluate(async (node) => {
       for (let [last, frames] = ['', 0]; frames < 20;) {
         await new Promise(window.requestAnimationFrame);
         const now = `${node.scrollTop} ${node.scrollHeight}`;
