@@ -1,4 +1,4 @@
-// The releases, and their files. Only long tests may read them, because many copies have no history.
+// The releases, and their files. Quick tests mustn't read them, because many copies have no history.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,6 +16,7 @@ export const RELEASES = {
   '1.0.0': 'e05b832',
   '1.1.0': '7bb4daa',
   '1.2.0': '0504450',
+  '1.3.0': '6d17f02',
 };
 
 const COMMITS = Object.values(RELEASES);
