@@ -474,6 +474,15 @@ export const wrong: Record<string, [Withdraw, RegExp]> = {
     }),
     STILL_HELD,
   ],
+  'never releasing again after an error from release': [
+    (services, amount) => {
+      let works = true;
+      return job(attempt, {
+        end: async (lock, token) => (works &&= await released(lock, token)),
+      })(services, amount);
+    },
+    STILL_HELD,
+  ],
   'not awaiting the release': [
     job(attempt, { end: async (lock, token) => void tryRelease(lock, token) }),
     /still held the lock.*missing `await`/,
