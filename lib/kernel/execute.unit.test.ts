@@ -1,5 +1,5 @@
-// Runs cells in this process, without Jupyter or a type checker. `history.long.test.ts` and
-// `earlier-cells.long.test.ts` have the cases that need a real kernel.
+// Runs cells in this process, without Jupyter or a type checker. `history.test.ts` and
+// `earlier-cells.test.ts` have the cases that need a real kernel.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { newKernel, type Shown, TYPE_ERROR } from './test/in-process';
@@ -22,6 +22,36 @@ test("an earlier cell that was refused doesn't count as having run", async () =>
   assert.match(await runInNotebook('c', notebook), /^TypeScriptError/);
   assert.match(await runInNotebook('c', notebook), /^TypeScriptError/);
   assert.equal(await runInNotebook('c', { ...notebook, b: 'list.push(2);' }), '1,2');
+});
+
+/** Returns a function that sends a request to a new kernel, and returns the reply. */
+function newClient() {
+  const { executor } = newKernel();
+  return (code: string, fields = {}): Promise<any> =>
+    executor.execute({
+      header: {},
+      content: { code },
+      receivedAtMs: performance.now(),
+      ...fields,
+    } as never);
+}
+
+test("a reply lists the whole cells that ran for it, in the order of the request's ids", async () => {
+  const send = newClient();
+  const codeOfCells = { 3: "import { sep } from 'node:path';", 2: 'const n = 1;', 1: 'sep + n' };
+  const metadata = { cellId: '1', codeOfCells, cellIds: ['3', '2', '1'] };
+  assert.deepEqual((await send('sep + n', { metadata })).ranFirst, { 2: 'const n = 1;' });
+  assert.equal((await send('sep + n', { metadata })).ranFirst, undefined);
+});
+
+test('a failure aborts the requests that were already waiting, but no later request', async () => {
+  const send = newClient();
+  const receivedAtMs = performance.now();
+  const replies = [await send('throw 1'), await send('1', { receivedAtMs }), await send('1')];
+  assert.deepEqual(
+    replies.map(({ status, execution_count }) => `${status} ${execution_count}`),
+    ['error 1', 'aborted 1', 'ok 2'],
+  );
 });
 
 type Cell = [id: string, code: string, deletedCells?: string[]];
@@ -130,6 +160,13 @@ test('a restored cell counts again, whether or not a cell ran while it was delet
     );
     assert.equal(shown.result, '1');
   }
+});
+
+test('a restored cell keeps its value, and is not run again', async () => {
+  const without = { other: '0', use: 'list.push(1)' };
+  const whole = { a: 'const list = [];', ...without };
+  const shown = await runSteps(['use', whole], ['other', without, ['a']], ['use', whole]);
+  assert.equal(shown.result, '2');
 });
 
 test("a cell that has left the notebook is deleted even if JupyterLab doesn't report it", async () => {

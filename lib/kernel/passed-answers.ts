@@ -1,5 +1,5 @@
 // Finds a deleted definition among the answers that the course's JupyterLab has kept. The extension's
-// `passed-answers.mjs` writes these files, and `passed-answers.long.test.ts` compares the formats.
+// `passed-answers.mjs` writes these files, and `passed-answers.test.ts` compares the formats.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { factsOf } from './cell-facts';

@@ -56,7 +56,7 @@ export interface Shown {
 
 /** @param folder the directory from which imports are resolved */
 export function newKernel(folder: string = __dirname) {
-  let shown: Shown;
+  let shown: Shown = { result: '', isError: false, notices: [] };
   function publish(_: unknown, { type, content }: Output): void {
     if (type === 'execute_result') {
       Object.assign(shown, { result: content.data['text/plain'], metadata: content.metadata });
@@ -82,6 +82,7 @@ export function newKernel(folder: string = __dirname) {
   }
   return {
     execute,
+    executor,
     /** Sends only the cell, as most editors do, and returns its result. */
     runCell: async (cellId: string, code: string, deletedCells: string[] = []) =>
       (await execute(code, { cellId, deletedCells })).result,
