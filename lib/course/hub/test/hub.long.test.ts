@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, describe, test } from 'node:test';
+import { after, afterEach, before, describe, test } from 'node:test';
 import type { Browser } from 'playwright-core';
 import { launchBrowser, needsBrowser } from '../../../test/needs';
 import { winPuzzleIn } from '../../../site/test/puzzles';
-import { JupyterLabPage } from '../../jupyterlab/test/jupyterlab-page';
+import { DESKTOP, JupyterLabPage } from '../../jupyterlab/test/jupyterlab-page';
 import { scores } from '../../test/terminal';
 import { Hub, obstacleToHub, type Student } from './hub';
 
@@ -28,7 +28,7 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
 
   async function followLink(student: Student, lab: JupyterLabPage) {
     await lab.page?.context().close();
-    lab.attach(await browser.newPage({ viewport: { width: 1280, height: 14_000 } }));
+    lab.attach(await browser.newPage({ viewport: DESKTOP }));
     await lab.page.goto(hub.linkTo(LESSON));
     await lab.page.getByLabel('Username').fill(student.name);
     await lab.page.getByLabel('Password').fill(hub.password);
@@ -46,6 +46,7 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
     [first, second] = hub.students;
     browser = await launchBrowser();
   });
+  afterEach((t) => firstLab.keepPictureOfFailure(t));
   after(async () => {
     await browser?.close();
     await hub.stop();
@@ -58,7 +59,6 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
       await lab.draws(3);
       assert.doesNotMatch(await lab.run(FIRST_CELL), /newer library/);
     }
-    await firstLab.screenshot('00 on a hub');
     assert.equal(first.run('git', 'status', '--porcelain', '--', ':!notebooks'), '');
   });
 
@@ -73,14 +73,11 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
 
   test('the game can be played inside a lesson, from the position that the cell names', async () => {
     await open(firstLab, 'notebooks/05-which-requests-to-check.ipynb');
-    await firstLab.useTheme('JupyterLab Dark');
     assert.deepEqual(await firstLab.runAndSave(), []);
     const game = firstLab.page.frameLocator('iframe[data-game]:visible');
     assert.equal(await game.locator('#WRITES_ONLY').getAttribute('aria-pressed'), 'true');
     await game.locator('#A').click();
     await game.locator('#undo:enabled').waitFor();
-    await firstLab.screenshot('05 on a hub');
-    await firstLab.useTheme('JupyterLab Light');
     await firstLab.close();
   });
 
@@ -90,7 +87,6 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
     const frames = await firstLab.page.locator('iframe[data-moves]').all();
     assert.ok(frames.length > 1);
     for (const frame of frames) await winPuzzleIn(frame);
-    await firstLab.screenshot('16 on a hub');
     await firstLab.close();
   });
 
@@ -157,7 +153,6 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
     await Promise.all([open(firstLab, SOLUTION), open(secondLab, SOLUTION)]);
     assert.match(await firstLab.run(GRADE_CELL), /1\.5 .*✓ passed/);
     assert.match(await secondLab.run(GRADE_CELL), /not attempted yet/);
-    await firstLab.screenshot('a grade on a hub');
     const points = (student: Student) => scores(student.npm('grade', '1', '--json'));
     assert.deepEqual([first, second].map(points), [['2/10'], ['0/10']]);
     await firstLab.close();
@@ -225,7 +220,6 @@ describe('a class on JupyterHub', { skip: obstacleToHub || needsBrowser.skip }, 
 
     await open(firstLab, SOLUTION);
     assert.match(await firstLab.run(GRADE_CELL), /line by line/);
-    await firstLab.screenshot('a line merge on a hub');
     assert.match(first.attempt('npm', 'run', 'grade', '1').stderr, /line by line/);
     assert.match(first.npm('doctor'), /note +merges .*exercises\/1-/);
 

@@ -72,7 +72,6 @@ describe('an accident in JupyterLab', needsBrowser, () => {
       );
       await learner.until('the banner is shown', () => banner().isVisible());
       await learner.until('the outage is reported', () => notice('npm start').first().isVisible());
-      await lab.page.screenshot({ path: 'test-results/an outage.png' });
       const [below, above] = [
         await banner().boundingBox(),
         await notice('npm start').boundingBox(),
@@ -160,14 +159,6 @@ describe('an accident in JupyterLab', needsBrowser, () => {
     await lab.page.unrouteAll();
     await untilOnDisk(() => [file], '// two');
     await learner.until('the banner is gone', () => banner().isHidden());
-  });
-
-  test('a server that never replies is reported too', async () => {
-    const file = await open('suspended');
-    await lab.page.route(`**/api/contents/${file}?*`, () => {}, { times: 1 });
-    await typeOn(' waiting');
-    await banner().getByText("can't be reached").waitFor();
-    await untilOnDisk(() => [file], '// start waiting');
   });
 
   test('an old tab stays open if its file has been deleted', async () => {

@@ -8,10 +8,7 @@ import { JupyterLab } from './jupyterlab';
 
 describe('the game in JupyterLab', needsBrowser, () => {
   const lab = new JupyterLab();
-  before(async () => {
-    await lab.start();
-    await lab.page.setViewportSize({ width: 1280, height: 900 });
-  });
+  before(() => lab.start());
   after(() => lab.stop());
 
   test('the extension for hubs stays off, so it asks for no missing files', async () => {
@@ -37,7 +34,6 @@ describe('the game in JupyterLab', needsBrowser, () => {
       await lab.select(cell);
       await winPuzzleIn(frame);
     }
-    await lab.page.screenshot({ path: 'test-results/a puzzle in JupyterLab Light.png' });
 
     // The first board keeps its position while it is out of view, and it follows the theme.
     await lab.useTheme('JupyterLab Dark');
@@ -45,7 +41,6 @@ describe('the game in JupyterLab', needsBrowser, () => {
     await frame.scrollIntoViewIfNeeded();
     const page = frame.contentFrame().locator('html[style*="color-scheme: dark"]');
     await page.getByText('You won in').waitFor();
-    await lab.page.screenshot({ path: 'test-results/a puzzle in JupyterLab Dark.png' });
     await lab.close();
   });
 
@@ -58,7 +53,6 @@ describe('the game in JupyterLab', needsBrowser, () => {
     await game.locator('#undo:enabled').waitFor();
     await lab.page.keyboard.type('APBBBA');
     await game.getByText('You won in').waitFor();
-    await lab.page.screenshot({ path: 'test-results/the account game in JupyterLab.png' });
     const { height } = (await game.locator('.game').boundingBox())!;
     assert.ok(height <= 760, `The game is ${height} px high.`);
   });

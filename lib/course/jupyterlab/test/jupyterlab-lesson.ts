@@ -19,7 +19,6 @@ export function testLesson(lab: JupyterLab, number: string, theme: string): void
     await lab.draws(picturesIn(committed.filter(({ folded }) => !folded)));
     assert.deepEqual(await lab.runAndSave(), []);
     await lab.draws(picturesIn(committed));
-    await lab.screenshot(`${number} in ${theme}`);
     await lab.close();
     // Running a cell unfolds its output.
     const unfolded = committed.map((cell) => ({ ...cell, folded: false }));

@@ -6,6 +6,8 @@ declare const window: any; // in the page
 /** How long a test waits for a page. A busy machine may need more than Playwright's 30 seconds. */
 const PATIENCE_MS = 120_000;
 
+export const DESKTOP = { width: 1280, height: 900 };
+
 /** A browser's tab that shows JupyterLab. */
 export class JupyterLabPage {
   page!: Page;
@@ -202,11 +204,12 @@ export class JupyterLabPage {
     }, count);
   }
 
-  /** Keeps a picture of the notebook in test-results. */
-  async screenshot(name: string): Promise<void> {
-    const end = await this.page.locator('.jp-Cell:visible').last().boundingBox();
-    const clip = { x: 0, y: 0, width: 1280, height: end!.y + end!.height };
-    await this.page.screenshot({ path: `test-results/${name}.png`, clip });
+  /** Keeps a picture of the window in test-results if a test has failed. Call it in `afterEach`. */
+  async keepPictureOfFailure({ name, error }: { name: string; error?: unknown }): Promise<void> {
+    if (!error) return;
+    const path = `test-results/${name.replace(/\W+/g, '-')}.png`;
+    // The page may have crashed, which mustn't hide the test's own failure.
+    await this.page?.screenshot({ path, timeout: 10_000 }).catch(() => {});
   }
 
   /** Closes the open notebook and ends its kernel. */

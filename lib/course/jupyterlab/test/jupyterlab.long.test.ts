@@ -25,7 +25,6 @@ test('plain tslab is offered second, and shows the pictures and charts', needsBr
   await lab.changeKernel('plain-tslab');
   await lab.runAndSave();
   await lab.draws(pictures);
-  await lab.screenshot('02 on plain tslab');
   await lab.close();
   assert.match(readFileSync(join(lab.folder, lesson), 'utf8'), /"name": "plain-tslab"/);
 });
@@ -58,7 +57,6 @@ test(
     await lab.type(answer, "const myOrdering = 'AB';");
     assert.match(await lab.run(check), /✗ Not yet\./);
     await lab.command('docmanager:toggle-autosave');
-    await lab.screenshot('an answer that was edited but not run');
 
     await lab.select(answer);
     await lab.command('notebook:delete-cell');
@@ -68,7 +66,6 @@ test(
     await lab.type('ts--2', "const refutation = 'AAAPBBBBA';");
     await lab.open(SOLUTION);
     assert.match(await lab.run(GRADE_CELL), /1\.7 .*✓ passed/);
-    await lab.screenshot('a grade');
     await lab.close();
     await lab.open(EXERCISE);
     await lab.close();

@@ -3,10 +3,11 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { afterEach } from 'node:test';
 import type { Browser } from 'playwright-core';
 import { freePort } from '../../../real/servers/server';
 import { launchBrowser } from '../../../test/needs';
-import { JupyterLabPage } from './jupyterlab-page';
+import { DESKTOP, JupyterLabPage } from './jupyterlab-page';
 import { copyShippedCourse } from '../../test/scratch';
 import { untilListening } from '../../test/terminal';
 import { writeShipped } from '../../../test/shipped';
@@ -21,11 +22,13 @@ export class JupyterLab extends JupyterLabPage {
   /** The address that `npm start` prints. */
   private address = '';
 
-  /**
-   * @param path is added to the address. By default, it names a directory, so that no notebook opens.
-   * @param viewport by default, it is so high that JupyterLab draws all cells of a notebook
-   */
-  async start(path = '/tree/data', viewport = { width: 1280, height: 14_000 }): Promise<void> {
+  constructor() {
+    super();
+    afterEach((t) => this.keepPictureOfFailure(t));
+  }
+
+  /** @param path is added to the address. By default, it names a directory, so that no notebook opens. */
+  async start(path = '/tree/data', viewport = DESKTOP): Promise<void> {
     copyShippedCourse(this.folder);
     writeShipped(this.folder);
     for (const part of ['node_modules', 'lib/dist'])

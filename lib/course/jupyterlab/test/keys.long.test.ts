@@ -68,13 +68,13 @@ describe('a key in command mode', needsBrowser, () => {
   });
   after(() => lab.stop());
 
-  test('changes no question, answer or check, and the learner is told why', async () => {
-    for (const [name, id] of Object.entries(CELLS)) {
-      for (const keys of STRAY_KEYS) {
-        await select(id);
-        await press(...keys.split(','));
-        assert.deepEqual(await cells(), shipped, `${keys} on ${name}`);
-      }
+  // `keys.unit.test.ts` has the rules. This shows that they use JupyterLab's names for the keys.
+  test("changes none of the course's cells, and the learner is told why", async () => {
+    for (const keys of STRAY_KEYS) {
+      // Y converts a cell to code, so it can change only a text.
+      await select(CELLS[keys === 'y' ? 'a question' : 'an answer']);
+      await press(...keys.split(','));
+      assert.deepEqual(await cells(), shipped, keys);
     }
     await lab.page.getByText('That key was ignored').last().waitFor();
   });

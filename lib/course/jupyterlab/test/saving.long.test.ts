@@ -13,7 +13,6 @@ describe('saving in JupyterLab', needsBrowser, () => {
   const course = new Directory(lab.folder);
   before(async () => {
     await lab.start();
-    await lab.page.setViewportSize({ width: 1280, height: 900 });
     await lab.command('docmanager:toggle-autosave'); // Only the tests' own saves may take place.
   });
   after(() => lab.stop());
