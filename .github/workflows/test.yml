@@ -26,7 +26,7 @@ jobs:
           fetch-depth: 0 # the long tests read earlier releases
       # The files belong to the runner's user, and the tests ignore git's global configuration.
       - run: git config --system safe.directory '*'
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name == 'schedule' && 'release' || '' }}
 
   # As a learner has it: without root, ZooKeeper or libfaketime, so some tests are skipped.
   macos:

@@ -14,7 +14,8 @@ import { command, type Values } from '../commands/command.mjs';
 import {
   closingLine,
   detailsIn,
-  isLong,
+  isForRelease,
+  isSlow,
   isUnit,
   mayDownload,
   type Scope,
@@ -28,11 +29,17 @@ import {
 
 const HELP = `npm test                 tests whether the course works
 npm run test:unit        only what needs no Python, browser or server
-npm run test:all         also the style, the types and the long tests
-npm test -- WORD …       the test files, long or not, whose path contains one of the words
+npm run test:all         also the style, the types, the long tests and the release tests
+npm test -- --long       only the long tests
+npm test -- WORD …       the test files of any kind whose path contains one of the words
 npm test -- --no-skips   fails if a test is skipped, for example because a program is missing`;
 
-const OPTIONS = { unit: 'boolean', all: 'boolean', 'no-skips': 'boolean' } as const;
+const OPTIONS = {
+  unit: 'boolean',
+  long: 'boolean',
+  all: 'boolean',
+  'no-skips': 'boolean',
+} as const;
 
 const NODE = [process.execPath, '--test-reporter=./lib/dist/course/dev/test-reporter.js'];
 
@@ -45,7 +52,7 @@ const MAX_JOBS_AT_ONCE = 8;
 /** With a company's certificates, each of the many Node processes would start a tenth of a second later. */
 const WITHOUT_CERTIFICATES = { NODE_EXTRA_CA_CERTS: undefined };
 
-/** Only long tests download anything, so a download that has failed isn't tried again for each job. */
+/** Only slow tests download anything, so a download that has failed isn't tried again for each job. */
 const WITHOUT_DOWNLOADS = { ...WITHOUT_CERTIFICATES, LEASE_LAB_OFFLINE: '1' };
 
 interface Job {
@@ -60,7 +67,7 @@ interface Ended {
 }
 
 async function runTests(values: Values<typeof OPTIONS>, words: string[]): Promise<void> {
-  const scope = values.unit ? 'unit' : values.all ? 'all' : 'default';
+  const scope = values.unit ? 'unit' : values.long ? 'long' : values.all ? 'all' : 'default';
   const waiting = slowestFirst(jobs(scope, words));
   // The servers are installed first, so that no test is skipped or times out while it waits for one.
   if (scope !== 'unit') await preparePrograms();
@@ -103,8 +110,9 @@ async function runTests(values: Values<typeof OPTIONS>, words: string[]): Promis
   for (const { name, details } of failedJobs) {
     console.log(`✗ ${name}`);
     // Of a long run's log, a terminal or a CI service may keep only the end.
-    if (scope === 'all') console.log(details);
+    if (scope === 'all' || scope === 'long') console.log(details);
   }
+  if (scope === 'long') console.log(await describeLeftOut(words, fixtures));
   console.log(closingLine(sum));
   process.exitCode = failedJobs.length > 0 || failsForSkips ? 1 : 0;
 }
@@ -115,10 +123,27 @@ function describeJob({ name }: Job, { failed, skipped }: Tally, elapsedMs: numbe
   return `${mark} ${name} (${[...facts, `${(elapsedMs / 1000).toFixed(1)} s`].join(', ')})`;
 }
 
-function jobs(scope: Scope, words: string[]): Job[] {
-  const sources = readdirSync('lib', { recursive: true, encoding: 'utf8' })
+async function describeLeftOut(words: string[], scratch: string): Promise<string> {
+  const files = selectTests(listSources(), 'all', words).filter(isForRelease);
+  const argv = [process.execPath, 'lib/dist/course/dev/count-tests.js', ...files.map(compiledOf)];
+  const { output, exitCode } = await run(argv, '.', { TMPDIR: scratch });
+  if (exitCode !== 0) throw new Error(`The release tests couldn't be counted:\n${output}`);
+  const count = output.trim().split('\n').at(-1);
+  return `This run left out ${count} release tests, which \`npm run test:all\` includes.`;
+}
+
+function listSources(): string[] {
+  return readdirSync('lib', { recursive: true, encoding: 'utf8' })
     .map((file) => `lib/${file}`)
     .filter((file) => !file.startsWith('lib/dist/'));
+}
+
+function compiledOf(file: string): string {
+  return file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js');
+}
+
+function jobs(scope: Scope, words: string[]): Job[] {
+  const sources = listSources();
   const tests = selectTests(sources.toSorted(), scope, words).map((file) => ({
     name: file,
     run: () => runTestFile(file),
@@ -128,7 +153,7 @@ function jobs(scope: Scope, words: string[]): Job[] {
     const hint = areElsewhere ? ` Try npm test -- ${words.join(' ')}` : '';
     throw new Error(`None of these test files has "${words.join('" or "')}" in its path.${hint}`);
   }
-  if (scope === 'unit' || words.length > 0) return tests;
+  if (scope === 'unit' || scope === 'long' || words.length > 0) return tests;
 
   // The optional lessons are a long test.
   const notebooks = manifest
@@ -142,11 +167,10 @@ function jobs(scope: Scope, words: string[]): Job[] {
 }
 
 function runTestFile(file: string): Promise<Ended> {
-  const compiled = file.replace(/^lib\/(.*)\.ts$/, 'lib/dist/$1.js');
   // Most unit tests end sooner than a second process would start.
   const options = isUnit(file) ? [] : WATCHED;
-  const argv = [...NODE, ...options, compiled];
-  if (!isLong(file)) return run(argv, '.', WITHOUT_DOWNLOADS);
+  const argv = [...NODE, ...options, compiledOf(file)];
+  if (!isSlow(file)) return run(argv, '.', WITHOUT_DOWNLOADS);
   return run(argv, '.', mayDownload(file) ? {} : WITHOUT_CERTIFICATES);
 }
 

@@ -1,10 +1,12 @@
 // Which tests a call of `npm test` runs, and what their output adds up to.
 
-export type Scope = 'unit' | 'default' | 'all';
+export type Scope = 'unit' | 'default' | 'long' | 'all';
 
-const LONG = '.long.test.ts';
+const SLOW = /\.(long|release)\.test\.ts$/;
 
-export const isLong = (file: string): boolean => file.endsWith(LONG);
+export const isSlow = (file: string): boolean => SLOW.test(file);
+
+export const isForRelease = (file: string): boolean => file.endsWith('.release.test.ts');
 
 export const isUnit = (file: string): boolean => file.endsWith('.unit.test.ts');
 
@@ -14,18 +16,24 @@ export interface Tally {
   skipped: number;
 }
 
+const SUFFIXES: Record<Scope, string> = {
+  unit: '.unit.test.ts',
+  default: '.test.ts',
+  long: '.long.test.ts',
+  all: '.test.ts',
+};
+
 /**
- * Returns the test files of a scope. If there are words, a file's path must contain one of them, with
- * or without its `.long`. A word therefore keeps finding a file after the file is marked as long.
+ * Returns the test files of a scope. If there are words, a file's path must contain one of them. A word
+ * keeps finding a file after the file has been renamed to a slower kind of test.
  */
 export function selectTests(files: string[], scope: Scope, words: string[]): string[] {
-  const tests = files.filter((file) =>
-    file.endsWith(scope === 'unit' ? '.unit.test.ts' : '.test.ts'),
-  );
-  if (words.length === 0) return tests.filter((file) => scope === 'all' || !isLong(file));
-  return tests.filter((file) =>
-    words.some((word) => file.includes(word) || file.replace(LONG, '.test.ts').includes(word)),
-  );
+  const tests = files.filter((file) => file.endsWith(SUFFIXES[scope]));
+  if (words.length === 0) return tests.filter((file) => scope !== 'default' || !isSlow(file));
+  return tests.filter((file) => {
+    const names = [file, file.replace(SLOW, SUFFIXES.long), file.replace(SLOW, SUFFIXES.default)];
+    return words.some((word) => names.some((name) => name.includes(word)));
+  });
 }
 
 /** Returns the counts in a job's closing line. A job that crashed or printed none has failed. */
@@ -63,23 +71,24 @@ export function detailsIn(output: string): string {
 }
 
 /**
- * Parts of the names of the long tests that need a company's certificates. They install packages, or
+ * Parts of the names of the slow tests that need a company's certificates. They install packages, or
  * they run a lesson that may download kube-apiserver.
  */
 export const DOWNLOADING = [
+  'course/commands/legacy.long',
   'course/hub/test/',
-  'update/test/earlier-releases.long',
-  'jupyterlab/test/jupyterlab.long',
-  'setup/test/package.long',
-  'kernel/plain-tslab.long',
-  'race/test/orms.long',
-  'race/test/packages.long',
+  'update/test/earlier-releases.release',
+  'jupyterlab/test/lessons.release',
+  'setup/test/package.release',
+  'kernel/plain-tslab.release',
+  'race/test/orms.release',
+  'race/test/packages.release',
   'real/servers/',
-  'test/lessons/edited.long',
+  'test/lessons/edited.release',
   'test/optional-lessons.long',
 ];
 
-/** Returns whether a long test may download something. */
+/** Returns whether a slow test may download something. */
 export const mayDownload = (file: string): boolean =>
   DOWNLOADING.some((part) => file.includes(part));
 
@@ -88,21 +97,22 @@ export const mayDownload = (file: string): boolean =>
  * last, the other cores would be idle until it ended.
  */
 export const SLOWEST = [
-  'hub/test/hub.long',
-  'site/test/every-page.long',
-  'jupyterlab/test/jupyterlab.long',
-  'kernel/plain-tslab.long',
-  'update/test/earlier-releases.long',
-  'setup/test/package.long',
-  'site/test/pages-in-full.long',
-  'setup/test/company.long',
-  'grade/test/answers.long',
-  'test/lessons/edited.long',
+  'hub/test/hub.release',
+  'site/test/every-page.release',
+  'jupyterlab/test/lessons.release',
+  'kernel/plain-tslab.release',
+  'update/test/earlier-releases.release',
+  'setup/test/package.release',
+  'site/test/pages-in-full.release',
+  'setup/test/company.release',
+  'grade/test/answers.release',
+  'test/lessons/edited.release',
   'site/test/exercises.long',
-  'hub/test/images.long',
+  'hub/test/images.',
   'jupyterlab/test/loop.long',
-  'site/test/tasks.long',
-  'test/surface/commands.long',
+  'test/optional-lessons.long',
+  'test/lessons/tasks.long',
+  'test/released.release',
   'solutions/4-',
   'tasks/test/quick-answers',
   'kernel/kernel.test',
@@ -114,7 +124,7 @@ export const SLOWEST = [
 export function slowestFirst<Job extends { name: string }>(jobs: Job[]): Job[] {
   const rank = ({ name }: Job): number => {
     const index = SLOWEST.findIndex((part) => name.includes(part));
-    const kind = isLong(name) ? 0 : isUnit(name) ? 2 : 1;
+    const kind = isSlow(name) ? 0 : isUnit(name) ? 2 : 1;
     return index >= 0 ? index : SLOWEST.length + kind;
   };
   return jobs.toSorted((one, other) => rank(one) - rank(other));

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { manifest } from '../../manifest';
+import { Directory } from '../test/scratch';
 import {
   detailsIn,
   DOWNLOADING,
@@ -31,11 +32,45 @@ test('a word also finds the long files, even by the name that they had before th
   assert.deepEqual(selectTests(files, 'unit', ['kernel']), []);
 });
 
-test('.ci/run runs each test file exactly once', () => {
-  const files = ['a.unit.test.ts', 'b.test.ts', 'b.long.test.ts', 'long/c.test.ts'];
-  const [, word] = /^ *run test:all --no-skips (\S+)$/m.exec(readFileSync('.ci/run', 'utf8'))!;
-  const both = [...selectTests(files, 'default', []), ...selectTests(files, 'all', [word])];
-  assert.deepEqual(both.toSorted(), files.toSorted());
+test('a word finds a release test by its earlier names too, except among the long tests', () => {
+  const files = ['hub.release.test.ts'];
+  for (const word of ['hub', 'hub.test', 'hub.long', '.long.test.ts', '.release.']) {
+    assert.deepEqual(selectTests(files, 'default', [word]), files, word);
+    assert.deepEqual(selectTests(files, 'long', [word]), [], word);
+  }
+});
+
+test('each form of .ci/run runs its test files exactly once', (t) => {
+  const always = ['a.unit.test.ts', 'long/c.test.ts', 'b.long.test.ts', 'a/release.long.test.ts'];
+  const files = [...always, 'b.release.test.ts'];
+  const [choice] = /^case [^]*^esac/m.exec(readFileSync('.ci/run', 'utf8'))!;
+  const stubs = 'run() { echo "$@"; }; run_on_newest() { echo newest; }';
+  for (const [form, expected] of Object.entries({ '': always, release: files })) {
+    const script = `script=${form}; ${stubs}; ${choice}`;
+    const calls = Directory.scratch(t).run('bash', '-c', script).split('\n');
+    assert.ok(['test --no-skips', 'lint', 'newest'].every((call) => calls.includes(call)));
+    const selected = calls.flatMap((call) => {
+      const [name, ...args] = call.split(' ');
+      const scope = args.includes('--long') ? 'long' : name === 'test' ? 'default' : 'all';
+      const words = args.filter((arg) => !arg.startsWith('--'));
+      return name.startsWith('test') ? selectTests(files, scope, words) : [];
+    });
+    assert.deepEqual(selected, expected, form);
+  }
+  assert.deepEqual(selectTests(files, 'all', []), files);
+});
+
+test('the tests that are left out are counted without being run', (t) => {
+  const directory = Directory.scratch(t).write({
+    'a.js': `const { before, describe, test } = require('node:test');
+      const fail = () => process.exit(1);
+      before(fail);
+      describe('a', { skip: false }, () => ['b', 'c'].forEach((name) => test(name, fail)));
+      describe('d', { skip: 'It needs a browser.' }, fail);`,
+    'b.js': "require('node:test').test('e', () => {});",
+  });
+  const counter = require.resolve('./count-tests');
+  assert.equal(directory.run(process.execPath, counter, 'a.js', 'b.js'), '4\n');
 });
 
 test('a job that crashes or counts nothing has failed', () => {

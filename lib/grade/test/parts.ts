@@ -1,11 +1,11 @@
-// Divides a table of answers between `npm test` and the long tests, so that each answer runs once.
+// Divides a table of answers between `npm test` and the slow tests, so that each answer runs once.
 import assert from 'node:assert/strict';
 
-/** `npm test` runs the quick part of each table, and a long test runs the rest. */
+/** `npm test` runs the quick part of each table, and a long or release test runs the rest. */
 export type Part = 'quick' | 'long';
 
 /**
- * This mark leaves a wrong answer to the long tests. Use it if the check takes more than about a tenth
+ * This mark leaves a wrong answer to the slow tests. Use it if the check takes more than about a tenth
  * of a second, unless the answer is the task's main mistake.
  */
 export type Slow = 'slow';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { challengeOf } from '../../grade/test/challenge-cells';
 import { needsBrowser } from '../../test/needs';
-import { cellOf, run, Site, type } from './site';
+import { cellOf, run, Site, type, withoutTypes } from './site';
 
 const EXERCISE_1 = '1-what-the-storage-refused.html';
 
@@ -10,7 +10,7 @@ describe('challenges on the pages', needsBrowser, () => {
   const site = new Site();
 
   test('a challenge neither costs a point nor adds a notice to a question', async () => {
-    const page = await site.open(`exercises/${EXERCISE_1}`);
+    const page = await withoutTypes(await site.open(`exercises/${EXERCISE_1}`));
     await type(page.locator('[data-answers="1.5"]'), "const myOrdering = 'APABBAB';");
     await type(cellOf(page, 'ts-challenge-predictions'), "const myOrdering = 'A';");
     await page.reload();
@@ -27,7 +27,8 @@ describe('challenges on the pages', needsBrowser, () => {
     [3, '3-three-jobs.html', 'ts-challenge-lease-lock', 'if (record.owner !== owner) return;', ''],
   ] as const) {
     test(`the challenge of exercise ${number} judges its stub, a wrong answer and ours`, async () => {
-      const cell = cellOf(await site.open(`exercises/${name}`), id);
+      const page = await site.open(`exercises/${name}`);
+      const cell = cellOf(await withoutTypes(page), id);
       const { model } = challengeOf(number);
       await run(cell);
       assert.match(await cell.innerText(), /○ Not attempted/);

@@ -1,7 +1,8 @@
-// These suites share one build and one browser. Rarer cases are in `pages-in-full.long.test.ts`.
+// These suites share one build and one browser. Rarer cases are in `pages-in-full.release.test.ts`.
 import { describe } from 'node:test';
 import { needsBrowser } from '../../test/needs';
 import { testCovers } from './covers';
+import { testEditor } from './editor';
 import { testGame } from './game';
 import { testHandsOn } from './hands-on';
 import { testReading } from './reading';
@@ -10,6 +11,6 @@ import { Site } from './site';
 
 describe('the pages', needsBrowser, () => {
   const site = new Site();
-  const suites = [testReading, testHandsOn, testCovers, testSavedWork, testGame];
+  const suites = [testReading, testEditor, testHandsOn, testCovers, testSavedWork, testGame];
   for (const suite of suites) suite(site);
 });

@@ -1,7 +1,8 @@
 // The commands of the latest release, with their flags and exit codes. commands.long.test.ts holds today's
-// commands to this table, and released-commands.long.test.ts holds the table to the release itself.
+// commands to this table, and released-commands.release.test.ts holds the table to the release itself.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 
 /** The exit code for some arguments, all of which are quick and change nothing. */
@@ -92,6 +93,10 @@ export const COMMANDS: Record<string, Command> = {
     },
   },
 };
+
+const { scripts: npmScripts, bin } = JSON.parse(readFileSync('package.json', 'utf8'));
+/** Today's commands. */
+export const SCRIPTS = { ...npmScripts, 'lease-lab': `node ${bin['lease-lab']}` };
 
 /** Returns the flags that a text mentions, apart from `--help`. */
 export const flagsIn = (text: string): string[] =>

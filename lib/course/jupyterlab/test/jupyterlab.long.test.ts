@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { manifest } from '../../../manifest';
+import { SAMPLE } from '../../../test/lessons/sample';
 import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
 import { picturesIn, read, testLesson } from './jupyterlab-lesson';
@@ -12,8 +12,7 @@ const lab = new JupyterLab();
 before(() => needsBrowser.skip || lab.start());
 after(() => lab.stop());
 
-// first-lesson.long.test.ts uses the light theme. No assertion depends on the theme, so each lesson runs only once here.
-for (const { kind, number } of manifest) {
+for (const { kind, number } of SAMPLE) {
   if (kind === 'lesson') testLesson(lab, number, 'JupyterLab Dark');
 }
 

@@ -1,4 +1,4 @@
-// Runs the quick part of each task's answers. The task's long test runs the rest.
+// Runs the quick part of each task's answers. The task's long or release test runs the rest.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import { needsPostgres, needsRecentRedis } from '../../../test/needs';

@@ -1,4 +1,4 @@
-// Tests the rules of lesson 22 on exact histories. The long tests reach them through searches.
+// Tests the rules of lesson 22 on exact histories. The release tests reach them through searches.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 import {

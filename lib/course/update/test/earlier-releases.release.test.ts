@@ -1,41 +1,15 @@
 // Clones of the earlier releases, with all answers filled in, are updated to what's committed.
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
-import { test, type TestContext } from 'node:test';
+import { test } from 'node:test';
 import { parseNotebook } from '../../../grade/runner/read-notebook';
-import { manifest } from '../../../manifest';
 import { NBGITPULLER } from './nbgitpuller';
-import { Directory } from '../../test/scratch';
-import { scores, withJupyterLab } from '../../test/terminal';
+import { assertFullMarks, cloneReleaseWithAnswers, exercises } from './solved-release';
+import { withJupyterLab } from '../../test/terminal';
 import { needsHistory, RELEASES } from '../../../test/release';
 
-const exercises = manifest.filter(({ kind }) => kind === 'exercise');
 const UPDATE = 'node lib/course/update/main.mjs';
 const FIRST_UPDATE = `git fetch; git restore --source=@{upstream} lib/course/update; ${UPDATE}`;
-
-/**
- * Returns a learner's clone of a release, in which the model answers are saved but not committed. Its
- * upstream is `../course`, which holds what's committed today.
- */
-function cloneReleaseWithAnswers(t: TestContext, commit: string): Directory {
-  const root = Directory.scratch(t);
-  root.run('git', 'clone', '--quiet', resolve('.'), 'course');
-  root.sh(
-    `git -C course switch -c release; git clone course mine; git -C mine reset --hard ${commit}`,
-  );
-  const mine = root.at('mine');
-  for (const { file, solution } of exercises) {
-    const stubs = mine.cells(file);
-    const answers = Object.entries(mine.cells(solution!)).filter(([id]) => id in stubs);
-    mine.edit(file, Object.fromEntries(answers));
-  }
-  return mine;
-}
-
-function assertFullMarks(output: string) {
-  assert.equal(scores(output).length, 4);
-  for (const score of scores(output)) assert.match(score, /^([1-9]\d*)\/\1$/);
-}
 
 test(
   'a clone of 0.2.0 is updated by its own `npm run update`, and keeps its marks and its kernel',
@@ -139,8 +113,3 @@ test(
     assert.equal(mine.cells(kept[0])['ex1-title'], 'Saved in the first release');
   },
 );
-
-test('without history, legacy takes the first release from a repository', needsHistory, (t) => {
-  const zip = Directory.scratch(t).copy('lib/course', 'package.json');
-  assert.match(zip.npm('legacy', '--from', resolve('.'), 'explore', '--help'), /--sample K/);
-});

@@ -209,7 +209,7 @@ test("the refusal of the timer behind Express's Date header names the line that 
   const request = Object.assign(new IncomingMessage(new Socket()), { method: 'GET', url: '/' });
   await assert.rejects(
     searchWith(() => app(request, new ServerResponse(request))),
-    /real timer at \S*packages.long.test.js:\d+ \(through express.lib.response.js:\d+\)/,
+    /real timer at \S*packages.release.test.js:\d+ \(through express.lib.response.js:\d+\)/,
   );
 });
 

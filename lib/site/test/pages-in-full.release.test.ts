@@ -2,7 +2,7 @@
 import { describe } from 'node:test';
 import { needsBrowser } from '../../test/needs';
 import { testCells } from './cells';
-import { testEditor, testEditorInFull } from './editor';
+import { testEditorInFull } from './editor';
 import { testGameInFull } from './game';
 import { testGameLayout } from './game-layout';
 import { testHandsOnInFull } from './hands-on';
@@ -17,7 +17,6 @@ describe('rarer cases on the pages', needsBrowser, () => {
   const suites = [
     testLook,
     testSearch,
-    testEditor,
     testEditorInFull,
     testCells,
     testHandsOnInFull,

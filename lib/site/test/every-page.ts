@@ -1,0 +1,119 @@
+// The tests that every page has to pass.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type AxeResults, source as axe } from 'axe-core';
+import type { Page } from 'playwright-core';
+import type { ManifestEntry } from '../../manifest';
+import { SAMPLE } from '../../test/lessons/sample';
+import { savedOutput } from '../build/notebook-page';
+import { readCourse } from '../build/notebook';
+import { cellOf, run, type Site, withoutTypes } from './site';
+
+const notebooks = readCourse();
+const SOURCE_PAGE = /\.\w+\.html$/;
+
+export const SCREENS = {
+  'light, 380 px': { colorScheme: 'light', viewport: { width: 380, height: 800 } },
+  'dark, 1280 px': { colorScheme: 'dark', viewport: { width: 1_280, height: 800 } },
+} as const;
+
+export const SAMPLE_PAGES = [
+  'index.html',
+  'play.html#WRITES_ONLY,AAPBBAB',
+  ...SAMPLE.map(({ file, solution = file }) => solution.replace(/ipynb$/, 'html')),
+];
+
+export function testOutputs(site: Site, entries: ManifestEntry[]): void {
+  for (const { name, cells, entry, kind } of notebooks) {
+    if (kind === 'exercise' || !entries.includes(entry)) continue;
+    const runnable = cells.filter((cell) => cell.type === 'code' && cell.needs !== 'server');
+    if (runnable.length === 0) continue;
+    test(`the cells of ${name} give their committed output in a browser`, async () => {
+      const page = await withoutTypes(await site.open(`${name}.html`));
+      for (const cell of runnable) {
+        const section = cellOf(page, cell.id);
+        // An answer has started its check already, and the button would stop it.
+        await page.locator('[aria-busy=true]').first().waitFor({ state: 'detached' });
+        if (!cell.question) await run(section);
+        assert.equal(await section.locator('.error').textContent(), '', cell.source);
+        const actual = await page.evaluate(
+          comparable,
+          await section.locator('.result').innerHTML(),
+        );
+        assert.equal(actual, await page.evaluate(comparable, await savedOutput(cell)));
+      }
+    });
+  }
+}
+
+export function testAccessibility(site: Site, listPages: () => string[]): void {
+  for (const [screen, options] of Object.entries(SCREENS)) {
+    test(`axe finds nothing, and nothing is cut off: ${screen}`, async () => {
+      const page = await site.open('index.html', options);
+      const faults = [];
+      const judgedKinds = new Set<string>();
+      for (const name of listPages()) {
+        await page.goto(site.url(name));
+        // Also the results that appear only after Run.
+        const cells = notebooks.find((each) => `${each.name}.html` === name)?.cells ?? [];
+        for (const cell of cells.filter(
+          (each) => each.type === 'code' && (each.hidesOutput || each.question),
+        )) {
+          await cellOf(page, cell.id)
+            .locator('.result')
+            .evaluate((result, html) => (result.innerHTML = html), await savedOutput(cell));
+        }
+        // The pages of source files share a template, so axe judges one only if it has a new kind of element.
+        const kinds = SOURCE_PAGE.test(name) ? await kindsOfElements(page) : [name];
+        const isNew = kinds.some((kind) => !judgedKinds.has(kind));
+        for (const kind of kinds) judgedKinds.add(kind);
+        const found = await (isNew ? faultsOf(page) : cutOffIn(page));
+        faults.push(...found.map((fault) => `${name}: ${fault}`));
+      }
+      assert.deepEqual(faults, []);
+    });
+  }
+}
+
+export async function faultsOf(page: Page): Promise<string[]> {
+  await page.evaluate(() => {
+    for (const each of document.querySelectorAll('details')) each.open = true;
+    for (const each of document.getAnimations()) each.finish();
+  });
+  await page.evaluate(axe);
+  const { violations } = await page.evaluate<AxeResults>(
+    "axe.run({ resultTypes: ['violations'], iframes: false })",
+  );
+  return [
+    ...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`),
+    ...(await cutOffIn(page)),
+  ];
+}
+
+function kindsOfElements(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('*')].map((each) => `${each.tagName} ${each.classList.value}`),
+  );
+}
+
+async function cutOffIn(page: Page): Promise<string[]> {
+  const cutOff = await page.evaluate(() =>
+    [...document.querySelectorAll('main, main :is(table, pre, svg, img, p)')]
+      .filter((each) => each.getBoundingClientRect().right > innerWidth)
+      .map(
+        (each) =>
+          `cut off at ${each.getBoundingClientRect().right}: ${each.textContent.slice(0, 60)}`,
+      ),
+  );
+  if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth))
+    cutOff.push('it scrolls sideways');
+  return cutOff;
+}
+
+/** A game sets its frame's height, and Vega measures text only in a browser. A chart's numbers stay. */
+function comparable(html: string): string {
+  const { body } = new DOMParser().parseFromString(html, 'text/html');
+  for (const frame of body.querySelectorAll('iframe')) frame.removeAttribute('style');
+  for (const chart of body.querySelectorAll('.chart svg')) chart.replaceWith('a chart');
+  return body.innerHTML;
+}
