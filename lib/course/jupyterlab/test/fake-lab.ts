@@ -49,6 +49,8 @@ export class FakeLab {
   sessions: any[] = [];
   places: object = {};
   autosaves = true;
+  /** Changes each new tab before the plugins see it. */
+  prepare = (_panel: any): void => {};
   private readonly panels: any[] = [];
   private readonly extensions: any[] = [];
 
@@ -78,6 +80,7 @@ export class FakeLab {
     NotebookActions: { executed: new Signal() },
     Notification: { info: (text: string) => this.notices.push(text), dismiss() {} },
     PageConfig: { getOption: (name: string) => this.options[name] ?? '' },
+    showErrorMessage: (_: string, text: string) => this.notices.push(text),
     SessionAPI: { listRunning: async () => this.sessions },
   };
 
@@ -93,7 +96,7 @@ export class FakeLab {
     };
     Object.assign(globalThis, {
       window: this.window,
-      document: { createElement: element, hasFocus: () => true },
+      document: { createElement: element, head: element(), hasFocus: () => true },
       ResizeObserver: Observer,
       MutationObserver: Observer,
     });
@@ -107,12 +110,18 @@ export class FakeLab {
   /** Writes a notebook, opens it in front, and starts its kernel. */
   async open(path: string, cells: Saved[], kernelName = 'tslab'): Promise<any> {
     const panel = newPanel(path, cells, kernelName);
+    this.prepare(panel);
     panel.context.contentsModel = { hash: (this.contents.files[path] = textOf(cells)) };
-    this.panels.push(panel);
     this.sessions.push({ id: path, path, kernel: { connections: 1, execution_state: 'idle' } });
+    await this.show(panel);
+    return panel;
+  }
+
+  /** Adds a tab, and turns to it. */
+  async show(panel: any): Promise<void> {
+    this.panels.push(panel);
     for (const extension of this.extensions) extension.createNew(panel, panel.context);
     await this.turnTo(panel);
-    return panel;
   }
 
   async turnTo(panel: object): Promise<void> {

@@ -43,6 +43,8 @@ export function element(): any {
       for (const child of added) child.remove = () => children.splice(children.indexOf(child), 1);
       children.push(...added);
     },
+    appendChild: (child: object) => children[children.push(child) - 1],
+    scrollIntoView() {},
     querySelector: (selector: string) =>
       children.find(({ className }) => selector.endsWith(`.${className}`)),
     querySelectorAll: () => [],
@@ -119,6 +121,7 @@ export function newPanel(path: string, cells: Saved[], defaultKernelName: string
     content,
     cell,
     node: element(),
+    title: { className: '' },
     isVisible: false,
     get isDisposed() {
       return context.isDisposed;

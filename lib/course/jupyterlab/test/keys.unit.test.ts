@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { judgeKey } from '../lease-lab/key-rules.mjs';
+import { judgeKey, runsCell } from '../lease-lab/key-rules.mjs';
 import { guardCells } from '../lease-lab/keys.mjs';
 import { FakeLab } from './fake-lab';
 import { code, OWN } from './fake-panel';
@@ -161,4 +161,17 @@ test("keys wait for a running cell's new board, however long the cell takes", as
   await lab.pass(100);
   isTaken('A');
   assert.deepEqual([onOld, onNew], [[], ['A', 'undo', 'A']]);
+});
+
+test('the focus returns to the notebook after a move', async (t) => {
+  const { panel, isTaken } = await openGuarded(t);
+  const events = addBoard(panel.cell('a'));
+  Object(globalThis).document.activeElement = { focus: () => events.push('focus') };
+  assert.ok(isTaken('A'));
+  assert.deepEqual(events, ['A', 'focus']);
+});
+
+test('Enter runs a cell with Shift, Ctrl or Cmd', () => {
+  const keystrokes = ['Shift Enter', 'Ctrl Enter', 'Cmd Enter', 'Enter', 'Shift A'];
+  assert.deepEqual(keystrokes.map(eventOf).map(runsCell), [true, true, true, false, false]);
 });

@@ -4,6 +4,7 @@ import { test, type TestContext } from 'node:test';
 import { keepCursorOnReload } from '../lease-lab/cursor.mjs';
 import { keepPositions } from '../lease-lab/reading.mjs';
 import { showResults } from '../lease-lab/results.mjs';
+import { hold } from '../lease-lab/scrolling.mjs';
 import { FakeLab } from './fake-lab';
 import { code, OWN, Signal } from './fake-panel';
 
@@ -17,7 +18,7 @@ async function open(t: TestContext, ids: Iterable<string>, places = {}) {
   const view = {
     scrollTop: 0,
     scrollHeight: 1,
-    querySelectorAll: () => [],
+    querySelectorAll: () => [{ contentDocument: { defaultView: lab.window } }],
     getBoundingClientRect: () => ({ top: 0, bottom: 600, height: 600 }),
   };
   const box = (y: number, height: number) => ({
@@ -31,16 +32,14 @@ async function open(t: TestContext, ids: Iterable<string>, places = {}) {
     classList: { toggle() {}, remove() {} },
     querySelectorAll: (): object[] => [],
   });
-  lab.app.docRegistry.addWidgetExtension('Notebook', {
-    createNew(panel: any) {
-      panel.setFragment = () => {};
-      Object.assign(panel.content, { node, outerNode: view, scrollToItem: async () => {} });
-      for (const [index, cell] of panel.content.widgets.entries()) {
-        cell.node = { ...box(500 * index, 500), querySelector: () => cell.node };
-        cell.isHidden = cell.model.id === '_';
-      }
-    },
-  });
+  lab.prepare = (panel) => {
+    panel.setFragment = () => {};
+    Object.assign(panel.content, { node, outerNode: view, scrollToItem: async () => {} });
+    for (const [index, cell] of panel.content.widgets.entries()) {
+      cell.node = { ...box(500 * index, 500), querySelector: () => cell.node };
+      cell.isHidden = cell.model.id === '_';
+    }
+  };
   for (const plugin of [keepPositions, showResults]) plugin(lab.app, lab.packages);
   const cells = [...ids].map((id) => code(id));
   const panel = await lab.open('a', cells);
@@ -128,3 +127,60 @@ test('a reload selects the same cell, and keeps the cursor within its shorter te
   });
   assert.deepEqual([panel.content.activeCellIndex, cursor], [1, { line: 1, column: 3 }]);
 });
+
+for (const hadFocus of [true, false]) {
+  test(`a reload in command mode ${hadFocus ? 'returns' : "doesn't take"} the focus`, async (t) => {
+    const lab = new FakeLab(t, keepCursorOnReload);
+    const { content, context } = await lab.open('a', [code('mine')]);
+    const [update, activate] = [t.mock.fn(), t.mock.fn()];
+    Object.assign(content, { update, activate, mode: 'edit', node: { contains: () => hadFocus } });
+    context.model.fromJSON({ cells: [code('new'), code('mine'), code('below')] });
+    await lab.pass();
+    assert.equal(update.mock.callCount(), 2, 'The cells are drawn down to the selected cell.');
+    assert.deepEqual([content.mode, activate.mock.callCount()], ['command', Number(hadFocus)]);
+  });
+}
+
+test("a link's anchor is shown, and its cell is selected", async (t) => {
+  const { lab, panel, view, node, box } = await open(t, 'abcde', { positions: { a: AT_C } });
+  const heading = { ...box(700, 30), getClientRects: () => [{}] };
+  Object(globalThis).CSS = { escape: String };
+  Object(node).querySelector = (query: string) => (query.includes('"a·b"') ? heading : null);
+  for (const cell of panel.content.widgets) cell.node.contains = () => cell.model.id === 'b';
+  panel.setFragment('#a%C2%B7b');
+  await lab.pass(300);
+  assert.deepEqual([view.scrollTop, panel.content.activeCellIndex], [700, 1]);
+});
+
+const press = (key: string) => (lab: FakeLab) =>
+  lab.window.dispatchEvent(Object.assign(new Event('keydown'), { key }));
+
+const HOLDS: [name: string, event: (lab: FakeLab, tab: any) => unknown, ending: string][] = [
+  ['a key', press('a'), 'ended'],
+  ['Shift alone', press('Shift'), 'going on'],
+  ['a click', (lab) => lab.send('pointerdown'), 'ended'],
+  ['the wheel', (lab) => lab.send('wheel'), 'ended'],
+  ['a move to another tab', (lab) => lab.turnTo({}), 'hidden'],
+  ['a newer scroll', (_, tab) => void hold(tab, () => 0), 'ended'],
+  ['two still seconds', (lab) => lab.pass(1_000), 'ended'],
+  [
+    'a new height',
+    (lab, tab) => tab.content.outerNode.scrollHeight++ && lab.pass(1_000),
+    'going on',
+  ],
+  ['a slow cell', (lab, tab) => (tab.isRunning = true) && lab.pass(5_000), 'going on'],
+];
+for (const [name, event, expected] of HOLDS) {
+  test(`after ${name}, the extension's scrolling is ${expected}`, async (t) => {
+    const { lab, panel } = await open(t, 'a');
+    const holding = hold(
+      panel,
+      () => 0,
+      () => panel.isRunning,
+    );
+    await lab.pass(1_500);
+    await event(lab, panel);
+    await lab.pass(100);
+    assert.equal(await Promise.race([holding, 'going on']), expected);
+  });
+}

@@ -6,7 +6,7 @@ import type { Status } from '../lease-lab/saving-ports';
 import { ownFiles } from '../lease-lab/saving.mjs';
 import { workIn } from '../lease-lab/work.mjs';
 import { FakeLab, httpError, textOf } from './fake-lab';
-import { code } from './fake-panel';
+import { code, element } from './fake-panel';
 
 const PATH = 'a.ipynb';
 const FULL = httpError(500, 'No space left');
@@ -167,6 +167,44 @@ test('a notebook is left to JupyterLab until it has one of our kernels', async (
   panel.context.model.metadataChanged.emit();
   await lab.pass(1_000);
   assert.match(lab.contents.files[PATH], /mine/);
+});
+
+test('a collaborative notebook is left to its server', async (t) => {
+  const lab = new FakeLab(t, ownFiles);
+  lab.prepare = ({ context }) => (context.model.collaborative = true);
+  assert.equal((await lab.open(PATH, [])).context.save, undefined);
+});
+
+test('a second view of a notebook causes no conflict', async (t) => {
+  const { lab, panel } = await play(t, 'type, wait');
+  await lab.show({ ...panel, node: element() });
+  panel.type('a', 'later');
+  await lab.pass(1_000);
+  assert.deepEqual(lab.contents.files, { [PATH]: textOf([code('a', 'later')]) });
+});
+
+for (const [story, expected] of Object.entries({
+  type: 'started,completed',
+  'writes fail, type': 'started,failed',
+  'foreign edit, type': 'started,failed',
+})) {
+  test(`after "${story}", the status bar is told ${expected}`, async (t) => {
+    const { lab, panel } = await play(t, story);
+    const states: string[] = [];
+    panel.context.saveState.connect((_: unknown, state: string) => states.push(state));
+    await lab.pass(3_000);
+    assert.equal(states.join(), expected);
+  });
+}
+
+test("a conflict's banner isn't redrawn, and its copy is named by the local time", async (t) => {
+  t.mock.method(Date.prototype, 'getTimezoneOffset', () => -120);
+  const { lab, panel } = await play(t, CONFLICT);
+  const banner = panel.node.firstChild;
+  assert.match(banner.firstChild.textContent, /-020001\.ipynb/);
+  panel.type('a', 'later');
+  await lab.pass(1_000);
+  assert.equal(panel.node.firstChild, banner);
 });
 
 const CHART = { 'application/vnd.vegalite.v5+json': {} };

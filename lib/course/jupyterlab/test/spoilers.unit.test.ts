@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { coverExplanations } from '../lease-lab/continue.mjs';
 import { hideExplanations } from '../lease-lab/predictions.mjs';
-import { skipFoldedAnswers } from '../lease-lab/solutions.mjs';
+import { labelSolutions, skipFoldedAnswers } from '../lease-lab/solutions.mjs';
 import { FakeLab } from './fake-lab';
 import { code, element, markdown, OWN, verdict } from './fake-panel';
 
@@ -47,6 +47,49 @@ for (const [name, outputs, expected] of [
     assert.deepEqual(covered, [...expected, ...expected]);
   });
 }
+
+/** Each paragraph that has to be covered has a star. */
+for (const layout of ['p details details p* p* h2 p', 'details p*', 'p h2 details p', 'details']) {
+  test(`"Continue" covers the marked parts of ${layout}`, async (t) => {
+    let button: any;
+    const parts = layout.split(' ').map((tag, index, tags) => ({
+      tag,
+      isHidden: false,
+      matches: (query: string) =>
+        query === 'details + :not(details)'
+          ? tag !== 'details' && tags[index - 1] === 'details'
+          : query.split(', ').includes(tag),
+      before: (added: object) => (button = Object.assign(added, { remove() {} })),
+      classList: { add() {}, remove() {} },
+      addEventListener() {},
+      setAttribute() {
+        this.isHidden = true;
+      },
+      removeAttribute() {
+        this.isHidden = false;
+      },
+    }));
+    const lab = new FakeLab(t, coverExplanations);
+    lab.prepare = ({ cell, content }) => {
+      content.activate = () => {};
+      cell('b').node = {
+        contains: () => false,
+        querySelector: () => ({ children: parts }),
+        querySelectorAll: () => parts,
+      };
+    };
+    await lab.open('a', [code('a', FIRST), markdown('b', '<summary>Show the race</summary>')]);
+    for (const { tag, isHidden } of parts) assert.equal(isHidden, tag === 'p*');
+    button?.onclick();
+    assert.ok(parts.every(({ isHidden }) => !isHidden));
+  });
+}
+
+test("only a solution's tab is labelled as one", async (t) => {
+  const lab = new FakeLab(t, labelSolutions);
+  assert.match((await lab.open('solutions/1', [])).title.className, / lease-lab-solution$/);
+  assert.equal((await lab.open('exercises/1', [])).title.className, '');
+});
 
 const ADVANCE = 'notebook:run-cell-and-select-next';
 for (const [path, isFolded, commands] of [
