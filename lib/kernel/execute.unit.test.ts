@@ -2,6 +2,8 @@
 // `earlier-cells.test.ts` have the cases that need a real kernel.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Directory } from '../course/test/scratch';
+import { readSavedCells } from './saved-cells';
 import { newKernel, type Shown, TYPE_ERROR } from './test/in-process';
 
 test('a cell runs after the earlier cells that it needs, and they run only once', async () => {
@@ -116,6 +118,21 @@ const SCENARIOS: Record<string, [cells: Cell[], lastResult: RegExp]> = {
     ],
     /earlier version of helper/,
   ],
+  "a cell can't read the definition that it no longer has": [[FIRST, ['a', 'answer']], IS_GONE],
+  'a deleted definition stays deleted': [[FIRST, ['b', '0', ['a']], USE], IS_GONE],
+  "a computed value stays if another cell reuses its input's name": [
+    [['h', 'const helper = 1;'], ['a', 'const answer = helper;'], ['b', 'const helper = 2;'], USE],
+    /^1$/,
+  ],
+  "an import doesn't depend on what the rest of its cell uses": [
+    [
+      ['h', 'const helper = 1;'],
+      ['a', `${IMPORT[1]} helper`],
+      ['h', 'const helper = 2;'],
+      ['use', 'answer', ['h']],
+    ],
+    /^\/$/,
+  ],
   'running an unchanged cell again withdraws nothing': [
     [['h', 'const helper = 1;'], ['a', 'const answer = helper;'], ['h', 'const helper = 1;'], USE],
     /^1$/,
@@ -213,6 +230,12 @@ const NOTICES: Record<
     '1',
     /^The kernel ignored a definition of `x`/,
   ],
+  "an import that is only below is reported, and empty cells aren't counted": [
+    { use: 'answer', empty: ' ', a: IMPORT[1], b: 'answer' },
+    ['b'],
+    '/',
+    /^`answer` is used before it is defined.* in the next code cell\./,
+  ],
   'rerunning the definition above ends the notice': [
     { a: 'const x = 1;', use: 'x', [OWN]: 'const x = 2;' },
     [OWN, 'a'],
@@ -252,4 +275,63 @@ test('a record has the definition that a value was computed from, even if it has
 test('a record has no code if a value was computed from a cell further down', async () => {
   const { metadata } = await runSteps([OWN, RECORDING], ['a', RECORDING], ['use', RECORDING]);
   assert.deepEqual(metadata, { code: [] });
+});
+
+test("a record has the whole cell that imports a learner's file, but no import of the library", async (t) => {
+  const folder = Directory.scratch(t);
+  const text = 'export const answer = 1;';
+  folder.write({ 'lib.ts': text, 'library.ts': text, 'notebooks/own.ts': text });
+  const { use } = RECORDING;
+  for (const file of ['./own', '../library', '../lib']) {
+    const a = `import { answer } from '${file}'; 0;`;
+    const { execute } = newKernel(`${folder.path}/notebooks`);
+    const { metadata } = await execute(use, { cellId: 'use', codeOfCells: { a, use } });
+    assert.deepEqual(metadata, { code: file === '../lib' ? [use] : [use, a] });
+  }
+});
+
+test("a cell that defines a type runs only once for the type's users", async () => {
+  const send = newClient();
+  const metadata = { cellId: 'b', codeOfCells: { a: 'type A = 1;', b: '1 as A' } };
+  assert.deepEqual((await send('1 as A', { metadata })).ranFirst, { a: 'type A = 1;' });
+  assert.equal((await send('1 as A', { metadata })).ranFirst, undefined);
+});
+
+test("a silent request isn't counted and aborts nothing, and expressions are evaluated", async () => {
+  const send = newClient();
+  const receivedAtMs = performance.now();
+  await send('', { content: { code: 'throw 1', silent: true } });
+  await send('', { content: { code: 'throw 1', store_history: false, stop_on_error: false } });
+  const content = { code: 'const n = 2;', user_expressions: { good: 'n // two', bad: 'missing' } };
+  const { execution_count, user_expressions: values } = await send('', { content, receivedAtMs });
+  assert.deepEqual(
+    [execution_count, values.good.data, values.bad.status],
+    [1, { 'text/plain': '2' }, 'error'],
+  );
+});
+
+test('a failure aborts a request that the same client had already sent, if it arrives soon', async (t) => {
+  t.mock.method(performance, 'now', () => 100);
+  const headerOf = (session: string, ms: number) => ({ session, date: new Date(ms).toISOString() });
+  for (const [session, sentAtMs, receivedAtMs, status] of [
+    ['same', 0, 101, 'aborted'],
+    ['same', 99, 400, 'aborted'],
+    ['same', 99, 401, 'ok'],
+    ['same', 100, 101, 'ok'],
+    ['other', 0, 101, 'ok'],
+  ] as const) {
+    const send = newClient();
+    await send('throw 1', { header: headerOf('same', 0), receivedAtMs: 0 });
+    const reply = await send('1', { header: headerOf(session, sentAtMs), receivedAtMs });
+    assert.equal(reply.status, status, `${session} ${sentAtMs} ${receivedAtMs}`);
+  }
+});
+
+test("the saved notebook is read from the kernel's directory, with each cell's lines joined", (t) => {
+  const folder = Directory.scratch(t);
+  const cells = [['1;\n', '2;'], '3;'].map((source, id) => ({ id, cell_type: 'code', source }));
+  folder.write({ 'a.ipynb': JSON.stringify({ cells }) });
+  process.env.JPY_SESSION_NAME = 'notebooks/a.ipynb';
+  t.after(() => delete process.env.JPY_SESSION_NAME);
+  assert.deepEqual([...readSavedCells(folder.path)!.code.values()], ['1;\n2;', '3;']);
 });

@@ -115,3 +115,55 @@ test('an incomplete UTF-8 character is reported in the cell that wrote it', asyn
 test('a write uses the encoding that it is given', async () => {
   assert.equal((await kernel.run("void process.stdout.write('c3a9', 'hex')")).output, 'é');
 });
+
+const NODE_CELLS: Record<string, [code: string, shows: RegExp]> = {
+  'a value of null is shown': ['null', /^null$/],
+  'a write calls its callback': [
+    "await new Promise((done) => process.stdout.write('a', done))",
+    /^a$/,
+  ],
+  'a timer passes on its arguments': ['await new Promise((go) => setImmediate(go, 7))', /^7$/],
+  'a timer can be promisified': ["await require('node:util').promisify(setImmediate)(7)", /^7$/],
+  'a type error has a caret below its place': [
+    'let wrong: string = 1',
+    /\n {2}let wrong.*\n {6}\^$/,
+  ],
+  "removing types doesn't shift a stack's lines": [
+    'type Gone = {\n};\n\nthrow new Error()',
+    /at cell \d+:4$/,
+  ],
+  'an unhandled rejection ends its cell': [
+    'void Promise.reject(7); await new Promise(() => {})',
+    /^7$/,
+  ],
+};
+
+for (const [claim, [code, shows]] of Object.entries(NODE_CELLS)) {
+  test(claim, async () => assert.match((await kernel.run(code)).output, shows));
+}
+
+test('the timers of a cell that an uncaught error has ended do nothing', async () => {
+  await kernel.run(
+    'let hasFired = false; setImmediate(() => { throw 1 }); setImmediate(() => setImmediate(() => (hasFired = true))); await new Promise(() => {})',
+  );
+  assert.equal((await kernel.run('hasFired')).output, 'false');
+});
+
+test('a value keeps its type when the name that it was computed from is redefined', async () => {
+  for (const code of ['const seed = 1;', 'let grown = [seed];', "const seed = '';"])
+    await kernel.run(code);
+  const { data } = await kernel.ask('inspect', '1;\ngro|wn');
+  assert.match(data['text/plain'], /grown: number\[\]/);
+  assert.equal((await kernel.ask('inspect', ' |')).found, false);
+});
+
+test('completion counts code points across lines, and omits names that need brackets', async () => {
+  for (const [code, ...expected] of [
+    ["'🔒'; Math.ab|", ['abs'], 10, 12],
+    ["1;\nimport 'node:perf|'", ['node:perf_hooks'], 11, 20],
+    ["({ 'a b': 1, c: 2 }).|", ['c'], 21, 21],
+  ] as const) {
+    const { matches, cursor_start, cursor_end } = await kernel.ask('complete', code);
+    assert.deepEqual([matches, cursor_start, cursor_end], expected);
+  }
+});

@@ -49,3 +49,16 @@ test('displays, updates and changes of stream are limited too', () => {
     assert.match(JSON.stringify(shown.at(-1)), notice);
   }
 });
+
+test('the characters and the lines of all writes are added up', () => {
+  for (const text of ['x'.repeat(50_000), '\n'.repeat(5_000)]) {
+    const shown = shownOf(Array(6).fill(print(text)));
+    assert.equal(shown.length, 5);
+    assert.match(JSON.stringify(shown[4]), /"stderr".*output is hidden.*press Stop/);
+  }
+});
+
+test('a write that follows a display is a new output', () => {
+  const round = [print('x'), display('x', 'display_data')];
+  assert.equal(shownOf(Array(300).fill(round).flat()).length, 501);
+});
