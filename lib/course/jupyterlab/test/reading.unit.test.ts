@@ -165,10 +165,20 @@ const HOLDS: [name: string, event: (lab: FakeLab, tab: any) => unknown, ending: 
   ['two still seconds', (lab) => lab.pass(1_000), 'ended'],
   [
     'a new height',
-    (lab, tab) => tab.content.outerNode.scrollHeight++ && lab.pass(1_000),
+    (lab, tab) => {
+      tab.content.outerNode.scrollHeight += 1;
+      return lab.pass(1_000);
+    },
     'going on',
   ],
-  ['a slow cell', (lab, tab) => (tab.isRunning = true) && lab.pass(5_000), 'going on'],
+  [
+    'a slow cell',
+    (lab, tab) => {
+      tab.isRunning = true;
+      return lab.pass(5_000);
+    },
+    'going on',
+  ],
 ];
 for (const [name, event, expected] of HOLDS) {
   test(`after ${name}, the extension's scrolling is ${expected}`, async (t) => {
