@@ -75,7 +75,6 @@ export function detailsIn(output: string): string {
  * they run a lesson that may download kube-apiserver.
  */
 export const DOWNLOADING = [
-  'course/commands/legacy.long',
   'course/hub/test/',
   'update/test/earlier-releases.release',
   'jupyterlab/test/lessons.release',
