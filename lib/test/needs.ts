@@ -30,7 +30,7 @@ export const needsEtcd = needsProgram('etcd');
 export const needsLibfaketime = needsProgram('libfaketime');
 export const needsZooKeeper = needsProgram('zookeeper');
 
-/** Only a long test may start kube-apiserver, because the test downloads it. */
+/** Only a slow test may start kube-apiserver, because the test downloads it. */
 export const needsKubernetes = {
   skip: needsEtcd.skip || (!isObtainable('kube-apiserver') && howToGet('kube-apiserver')),
 };

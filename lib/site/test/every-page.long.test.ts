@@ -7,12 +7,20 @@ import { SAMPLE } from '../../test/lessons/sample';
 import { needsBrowser } from '../../test/needs';
 import { readCourse } from '../build/notebook';
 import { TypeService } from '../client/types/service';
-import { faultsOf, SAMPLE_PAGES, SCREENS, testAccessibility, testOutputs } from './every-page';
+import {
+  faultsOf,
+  SAMPLE_PAGES,
+  SCREENS,
+  testAccessibility,
+  testOutputs,
+  testTasks,
+} from './every-page';
 import { button, cellOf, Site, type, withoutTypes } from './site';
 
 describe('every kind of page', needsBrowser, () => {
   const site = new Site();
   testOutputs(site, SAMPLE);
+  testTasks(site, SAMPLE);
   testAccessibility(site, () => SAMPLE_PAGES);
 
   test('TypeScript has nothing against any cell that runs on a page, or a folded answer', () => {

@@ -4,10 +4,11 @@ import { test } from 'node:test';
 import { type AxeResults, source as axe } from 'axe-core';
 import type { Page } from 'playwright-core';
 import type { ManifestEntry } from '../../manifest';
+import { tasksOf } from '../../test/lessons/cells';
 import { SAMPLE } from '../../test/lessons/sample';
 import { savedOutput } from '../build/notebook-page';
 import { readCourse } from '../build/notebook';
-import { cellOf, run, type Site, withoutTypes } from './site';
+import { cellOf, run, type Site, type, withoutTypes } from './site';
 
 const notebooks = readCourse();
 const SOURCE_PAGE = /\.\w+\.html$/;
@@ -19,6 +20,8 @@ export const SCREENS = {
 
 export const SAMPLE_PAGES = [
   'index.html',
+  'lib/README.html',
+  'lib/sim/lease.ts.html',
   'play.html#WRITES_ONLY,AAPBBAB',
   ...SAMPLE.map(({ file, solution = file }) => solution.replace(/ipynb$/, 'html')),
 ];
@@ -42,6 +45,22 @@ export function testOutputs(site: Site, entries: ManifestEntry[]): void {
         );
         assert.equal(actual, await page.evaluate(comparable, await savedOutput(cell)));
       }
+    });
+  }
+}
+
+export function testTasks(site: Site, entries: ManifestEntry[]): void {
+  const lessons = entries.filter(({ kind }) => kind === 'lesson');
+  const tasks = lessons.flatMap(({ file }) => tasksOf(file).map((task) => ({ file, ...task })));
+  for (const { file, id, solved } of tasks.filter(({ stub }) => !stub.includes('ioredis'))) {
+    test(`${file}: the stub is not attempted, and the folded answer is right`, async () => {
+      const page = await site.open(file.replace(/\.ipynb$/, '.html'));
+      const cell = cellOf(await withoutTypes(page), id);
+      await run(cell);
+      assert.match(await cell.innerText(), /○ Not attempted/);
+      await type(cell, solved);
+      await run(cell);
+      assert.match(await cell.innerText(), /✓ Right/);
     });
   }
 }

@@ -10,7 +10,6 @@ import { testLook } from './look';
 import { testSavedWorkInFull } from './saved-work';
 import { testSearch } from './search';
 import { Site } from './site';
-import { testVerdicts } from './verdicts';
 
 describe('rarer cases on the pages', needsBrowser, () => {
   const site = new Site();
@@ -20,7 +19,6 @@ describe('rarer cases on the pages', needsBrowser, () => {
     testEditorInFull,
     testCells,
     testHandsOnInFull,
-    testVerdicts,
     testSavedWorkInFull,
     testGameInFull,
     testGameLayout,

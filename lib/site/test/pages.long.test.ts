@@ -8,9 +8,18 @@ import { testHandsOn } from './hands-on';
 import { testReading } from './reading';
 import { testSavedWork } from './saved-work';
 import { Site } from './site';
+import { testVerdicts } from './verdicts';
 
 describe('the pages', needsBrowser, () => {
   const site = new Site();
-  const suites = [testReading, testEditor, testHandsOn, testCovers, testSavedWork, testGame];
+  const suites = [
+    testReading,
+    testEditor,
+    testHandsOn,
+    testCovers,
+    testVerdicts,
+    testSavedWork,
+    testGame,
+  ];
   for (const suite of suites) suite(site);
 });

@@ -5,5 +5,5 @@ import { manifest } from '../../manifest';
 
 /** Between them, the sample's notebooks have a diagram, a chart, a board, a task, Redis, PostgreSQL and a grade. */
 export const [SAMPLE, BEYOND_SAMPLE] = partition(manifest, ({ number }) =>
-  ['02', '05', '09', '1'].includes(number),
+  ['02', '05', '09', '14', '1'].includes(number),
 );

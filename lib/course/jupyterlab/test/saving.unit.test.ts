@@ -110,6 +110,7 @@ const ENDINGS: [story: string, tab: string, files: string, banner?: RegExp][] = 
   ['writes fail, type, wait long, repair, wait', 'mine', 'mine'],
   ['reads fail, type, wait', 'mine*', 'old', /reported an error/],
   ['reads hang, type, wait long', 'mine*', 'old', /can't be reached/],
+  ['reads hang, type, wait long, repair, wait long', 'mine', 'mine'],
 
   ['type, discard, wait', 'closed', 'old'],
   ['autosave off, type, close with Save', 'closed', 'mine'],

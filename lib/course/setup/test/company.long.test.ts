@@ -1,4 +1,4 @@
-// Installs from a company's mirror with pip, npm and conda.
+// Installs from a company's mirror with pip, npm and conda, and through its proxy.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Directory } from '../../test/scratch';
@@ -9,6 +9,7 @@ import {
   company,
   courseWith,
   PIP_CONF,
+  PYPI,
   registry,
   setUp,
   WHEEL,
@@ -50,3 +51,28 @@ test("the servers' installer uses conda's variables, with a password in .netrc",
   const course = courseWith(t, files, { CONDA_CHANNEL_ALIAS, CONDA_SSL_VERIFY: 'false' });
   await assertInstalls(course, '/private');
 });
+
+test("the set-up reaches PyPI through pip's proxy", async (t) => {
+  const variables = {
+    PIP_PROXY: `http://${LOGIN}@${company.proxy}`,
+    PIP_CERT: company.authority,
+  };
+  await assertSetsUp(courseWith(t, {}, variables));
+  assert.deepEqual([...new Set(company.tunnels)], [`${PYPI}:443`]);
+  assert.ok(company.served.includes(WHEEL));
+});
+
+const mirrorSettings: Record<string, (url: string) => string> = {
+  channel_alias: (url) => `channel_alias: ${url}`,
+  channels: (url) => `channels:\n  - defaults\n  - ${url}/conda-forge/`,
+  custom_channels: (url) => `custom_channels:\n  conda-forge: ${url}/`,
+  custom_multichannels: (url) => `custom_multichannels:\n  conda-forge: [${url}/conda-forge]`,
+  mirrored_channels: (url) => `mirrored_channels:\n  conda-forge: [${url}/conda-forge]`,
+};
+for (const [name, setting] of Object.entries(mirrorSettings)) {
+  test(`the servers' installer uses .condarc's ${name}, with its password and certificate`, async (t) => {
+    const mirror = setting(`https://$MY_LOGIN@${company.mirror}/private`);
+    const condarc = `\uFEFF${mirror}\nssl_verify: ${company.authority}`.replaceAll('\n', '\r\n');
+    await assertInstalls(courseWith(t, { '.condarc': condarc }, { MY_LOGIN: LOGIN }), '/private');
+  });
+}

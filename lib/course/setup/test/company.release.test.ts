@@ -13,7 +13,6 @@ import {
   courseWith,
   install,
   PIP_CONF,
-  PYPI,
   registry,
   SECRET,
   setUp,
@@ -26,16 +25,6 @@ describe('the set-up', () => {
     const PIP_INDEX_URL = `https://${company.mirror}/private/simple`;
     await assertSetsUp(courseWith(t, files, { PIP_INDEX_URL, PIP_TRUSTED_HOST: company.mirror }));
     assert.ok(company.served.includes(`/private${WHEEL}`));
-  });
-
-  test("reaches PyPI through pip's proxy", async (t) => {
-    const variables = {
-      PIP_PROXY: `http://${LOGIN}@${company.proxy}`,
-      PIP_CERT: company.authority,
-    };
-    await assertSetsUp(courseWith(t, {}, variables));
-    assert.deepEqual([...new Set(company.tunnels)], [`${PYPI}:443`]);
-    assert.ok(company.served.includes(WHEEL));
   });
 
   test('uses the pip that comes with Python if the user has none', async (t) => {
@@ -103,21 +92,6 @@ describe('the set-up', () => {
 });
 
 describe("the servers' installer", () => {
-  const mirrorSettings: Record<string, (url: string) => string> = {
-    channel_alias: (url) => `channel_alias: ${url}`,
-    channels: (url) => `channels:\n  - defaults\n  - ${url}/conda-forge/`,
-    custom_channels: (url) => `custom_channels:\n  conda-forge: ${url}/`,
-    custom_multichannels: (url) => `custom_multichannels:\n  conda-forge: [${url}/conda-forge]`,
-    mirrored_channels: (url) => `mirrored_channels:\n  conda-forge: [${url}/conda-forge]`,
-  };
-  for (const [name, setting] of Object.entries(mirrorSettings)) {
-    test(`uses .condarc's ${name}, with its password and certificate`, async (t) => {
-      const mirror = setting(`https://$MY_LOGIN@${company.mirror}/private`);
-      const condarc = `\uFEFF${mirror}\nssl_verify: ${company.authority}`.replaceAll('\n', '\r\n');
-      await assertInstalls(courseWith(t, { '.condarc': condarc }, { MY_LOGIN: LOGIN }), '/private');
-    });
-  }
-
   test("saves no token that is part of the mirror's URL", async (t) => {
     const CONDA_CHANNEL_ALIAS = `https://${company.mirror}/t/${SECRET}`;
     const course = courseWith(t, {}, { CONDA_CHANNEL_ALIAS, SSL_CERT_FILE: company.authority });
