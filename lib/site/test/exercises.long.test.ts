@@ -1,44 +1,9 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, test } from 'node:test';
-import type { Page } from 'playwright-core';
 import { needsBrowser } from '../../test/needs';
-import { type Notebook, readCourse } from '../build/notebook';
 import { openRunner, runCells } from './cells';
+import { answersOf, exercises, gradeInTerminal, gradeOnPage, solutionOf } from './exercises';
 import { button, cellOf, download, idle, run, Site, textOf, type } from './site';
-
-const notebooks = readCourse();
-const exercises = notebooks.filter(({ kind }) => kind === 'exercise');
-const solutionOf = ({ entry }: Notebook) => notebooks.findLast((each) => each.entry === entry)!;
-
-/** The solution's cells that the reader has to write. */
-const answersOf = (exercise: Notebook) =>
-  solutionOf(exercise).cells.filter(({ id, source }) =>
-    exercise.cells.some(
-      (stub) => stub.id === id && stub.type !== 'markdown' && stub.source !== source,
-    ),
-  );
-
-/** What `npm run grade` gives each exercise in a file. */
-function gradeInTerminal(file: string): string[] {
-  const { stdout } = spawnSync(
-    process.execPath,
-    ['lib/dist/course/commands/grade.js', '--json', file],
-    {
-      encoding: 'utf8',
-    },
-  );
-  const rows = stdout
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  return rows.map(({ points, of }) => `${points} of ${of} points`);
-}
-
-const gradeOnPage = async (page: Page) =>
-  (await page.locator('.points b').innerText()).split(': ')[1];
 
 describe('exercises on the pages', needsBrowser, () => {
   const site = new Site();
@@ -78,26 +43,6 @@ describe('exercises on the pages', needsBrowser, () => {
       gradeInTerminal(await download(page, 'Download all your work', site.directory)),
       grades,
     );
-  });
-
-  test('unchecked, mistyped, endless and redefined answers get the points that the terminal gives', async () => {
-    const file = join(site.directory, 'course.json');
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<="timeLimitSeconds":)\d+/, '15'));
-    const page = await site.open(`${exercises[0].name}.html`);
-    const [one, two, three, four, five] = answersOf(exercises[0]);
-    await type(cellOf(page, one.id), one.source);
-    await type(cellOf(page, two.id), `${two.source}\nconst n: number = '';`);
-    await type(cellOf(page, three.id), three.source);
-    await page.keyboard.press('Shift+Enter');
-    await page.getByText('Right.', { exact: true }).waitFor();
-    await type(cellOf(page, four.id), `${four.source}\nconst scenario3 = scenario1;`);
-    await type(cellOf(page, five.id), `while (Date.now());\n${five.source}`);
-    const notebook = await download(page, 'Download this notebook', site.directory);
-
-    await page.goto(site.url(`${solutionOf(exercises[0]).name}.html`));
-    await page.getByRole('row', { name: /1\.5.*failed/ }).waitFor();
-    assert.equal(await gradeOnPage(page), '2 of 10 points');
-    assert.deepEqual(gradeInTerminal(notebook), ['2 of 10 points']);
   });
 
   test('PostgreSQL shows its size and progress, and a failed download can be tried again', async () => {

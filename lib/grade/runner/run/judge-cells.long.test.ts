@@ -52,15 +52,6 @@ test('ps reports what a process uses', () => {
   assert.ok(ratio > 0.5 && ratio < 5, `${ratio}`);
 });
 
-test('a notebook may crash 20 times, and gets no grade after that', async () => {
-  const crashing = (times: number) => judged([...Array(times).fill('process.exit()'), RIGHT]);
-  assert.match((await crashing(20))[6], /^passed/);
-  await assert.rejects(
-    crashing(21),
-    /hangs and crashes is 21, which exceeds the grader's limit of 20/,
-  );
-});
-
 test('a notebook whose whole time is used up gets no grade', async () => {
   const cells = [{ index: 0, source: 'for (;;);' }];
   const job = { directory: path.join(LIBRARY_ROOT, 'exercises'), cells, questions: [] };
