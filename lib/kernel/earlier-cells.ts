@@ -29,11 +29,13 @@ export interface Prerequisite {
  *
  * @param run runs one prerequisite without showing its outputs, and returns its error
  * @param line says what is running, and afterwards what has run and what was skipped
+ * @param hasOlderValue is asked afterwards whether the cell also depends on an older definition of a name
  */
 export async function runEarlierCells(
   { prerequisites, skipped, repeated }: Plan,
   run: (prerequisite: Prerequisite) => Promise<CellError | undefined>,
   line: ProgressLine,
+  hasOlderValue: (name: string) => boolean = () => false,
 ): Promise<CellError | undefined> {
   const count = prerequisites.filter(({ isImportsOnly }) => !isImportsOnly).length;
   const needed =
@@ -50,7 +52,10 @@ export async function runEarlierCells(
   const notice = [
     ...(prerequisites.length > 0 ? [`The kernel first ran ${needed}.`] : []),
     ...(skipped.length > 0 ? [describeSkipped(skipped)] : []),
-    ...repeated.slice(0, 1).map(describeRepeated),
+    ...repeated
+      .filter(({ name }) => !hasOlderValue(name))
+      .slice(0, 1)
+      .map(describeRepeated),
   ];
   if (notice.length > 0) line.show(notice.join('\n'));
   return undefined;

@@ -27,6 +27,7 @@ import type {
   ToMain,
 } from './messages';
 import type { DeclaredName } from './names';
+import { describeOlderValue, findOlderValues, type OlderValue } from './older-values';
 import { findOutdated } from './outdated';
 import type { Outline } from './outline';
 import { cellsInRequest, readSavedCells } from './saved-cells';
@@ -182,11 +183,13 @@ export class Executor {
         isSyntax ? describeSyntaxError(error, source) : describeError(error),
       );
     }
-    let obstacle = isHidden ? undefined : await this.#runEarlierCells(cell);
+    let obstacle = isHidden ? undefined : await this.#runEarlierCells(cell, outline);
     obstacle ??= await this.#findOutdated(cell, outline);
     obstacle ??= await this.#findTypeErrors(cell, compiled.names);
     if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
+    if (!isHidden)
+      this.#showNotice(this.#olderValues(cell, outline).map(describeOlderValue).join('\n\n'));
     const code = codeBehind(cell, outline, this.#history);
     const run: RunCell = { type: 'run', title, compiled, code, isHidden };
     const { shared, defined, hasStartedServer, ...outcome } = await this.#runInMainThread(run);
@@ -218,7 +221,7 @@ export class Executor {
     return file ? withPassedAnswer(error, name, file) : error;
   }
 
-  async #runEarlierCells(cell: CellRequest): Promise<CellError | undefined> {
+  async #runEarlierCells(cell: CellRequest, outline: Outline): Promise<CellError | undefined> {
     if (!cell.cellId || !cell.notebook) return undefined;
     // These modules are loaded here, because only the course's JupyterLab sends the notebook.
     const [{ planFor }, { runEarlierCells }, { describeMisplaced }] = await Promise.all([
@@ -237,17 +240,24 @@ export class Executor {
       return error;
     };
     const line = new ProgressLine((output) => this.#publish(output));
-    const error = await runEarlierCells(planFor(cell.cellId, code, this.#history), run, line);
-    if (error) return error;
-    // This notice isn't part of the progress line, because it has to be saved with the cell's result.
-    const notice = describeMisplaced(cell.cellId, code, this.#history);
-    if (notice) {
-      this.#publish({
-        type: 'display_data',
-        content: { data: { 'text/plain': notice, 'text/markdown': notice }, metadata: {} },
-      });
-    }
-    return undefined;
+    const error = await runEarlierCells(
+      planFor(cell.cellId, code, this.#history),
+      run,
+      line,
+      (name) => this.#olderValues(cell, outline).some((older) => older.name === name),
+    );
+    if (!error) this.#showNotice(describeMisplaced(cell.cellId, code, this.#history));
+    return error;
+  }
+
+  #olderValues({ cellId }: CellRequest, outline: Outline): OlderValue[] {
+    return findOlderValues({ ...outline, cellId, defined: outline.declares }, this.#history.runs);
+  }
+
+  /** Such a notice isn't part of the progress line, because it has to be saved with the cell's result. */
+  #showNotice(text = ''): void {
+    const data = { 'text/plain': text, 'text/markdown': text };
+    if (text) this.#publish({ type: 'display_data', content: { data, metadata: {} } });
   }
 
   /** A cell in an endless loop can't print a warning itself, so this thread shows one if a ping gets no reply. */

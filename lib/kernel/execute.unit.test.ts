@@ -202,6 +202,14 @@ test('an import that ran without its cell is gone when that cell is deleted', as
   assert.match(shown.result, IS_GONE);
 });
 
+test('an answer whose cell threw after defining it replaces a definition further up', async () => {
+  const notebook = { [OWN]: 'const x = 1;', a: "const x = 2; JSON.parse('{');", use: 'x' };
+  const { runInNotebook } = newKernel();
+  for (const id of ['a', OWN]) await runInNotebook(id, notebook);
+  assert.match(await runInNotebook('use', notebook), /^SyntaxError/);
+  assert.equal(await runInNotebook('use', notebook), '2');
+});
+
 const NOTICES: Record<
   string,
   [notebook: Notebook, runs: string[], result: string, notice: RegExp]

@@ -1,4 +1,5 @@
 // The kernel's only record of what has run, and of the run that gave each name its value.
+import { type Defining, originOf } from './origin';
 import type { Outline } from './outline';
 import type { SavedCells } from './saved-cells';
 
@@ -16,10 +17,7 @@ export interface CellRequest {
   receivedAtMs: number;
 }
 
-interface Ending {
-  /** The declared names that got a value before the cell ended. */
-  defined: string[];
-  types?: string[];
+interface Ending extends Defining {
   hasThrown?: boolean;
   hasStartedServer?: boolean;
 }
@@ -82,7 +80,7 @@ export class History {
     const names = new Set(isDeferred ? [] : uses);
     // A loop over a set also visits the members that are added during the loop.
     for (const name of names) {
-      const origin = this.originOf(name);
+      const origin = originOf(name, this.runs);
       origins.set(name, origin);
       if (!origin || origin.imports.includes(name)) continue;
       for (const used of origin.uses) if (!declares.includes(used)) names.add(used);
@@ -90,9 +88,14 @@ export class History {
     return origins;
   }
 
-  /** Returns the run that gave a name its present value. */
-  originOf(name: string): Run | undefined {
-    return this.runs.findLast(({ defined }) => defined.includes(name));
+  /** Returns the origin of a value or a type, unless its cell is gone or a later attempt to define it has failed. */
+  validOriginOf(name: string): Run | undefined {
+    const origin = originOf(name, this.runs, 'value or type');
+    if (!origin || origin.isDeleted) return undefined;
+    const later = this.runs.slice(this.runs.indexOf(origin) + 1);
+    return later.some((run) => run.declares.includes(name) && this.isCurrent(run))
+      ? undefined
+      : origin;
   }
 }
 

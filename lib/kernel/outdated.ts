@@ -2,6 +2,7 @@
 // console has no cells to edit, so there it finds only a name whose latest definition didn't compile.
 import type { CellRequest, History, Run } from './history';
 import { importOf } from './names';
+import { originOf } from './origin';
 import type { Outline } from './outline';
 import type { SavedCells } from './saved-cells';
 
@@ -40,7 +41,7 @@ export function findOutdated(
     if (!run.defined.includes(name)) return { name, reason: 'failed', source };
     if (run !== origin) return { name, reason: 'replaced', source };
     for (const [input, before] of run.imports.includes(name) ? [] : run.inputs) {
-      const now = history.originOf(input)!;
+      const now = originOf(input, history.runs)!;
       const isChanged = now.cellId && now.cellId === before.cellId && now.source !== before.source;
       if (isChanged) return { name, reason: 'derived', source, input };
     }

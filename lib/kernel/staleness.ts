@@ -1,6 +1,7 @@
 // Compares the record of what has run with the notebook's present cells, for `prerequisites.ts`.
 import type { Cell, Input } from './cell-graph';
 import type { History, Run } from './history';
+import { originOf } from './origin';
 
 /** A cell gets a new id and new blank lines if it is split and merged again, so its code identifies it too. */
 export function hasStartedServer({ id, source }: Cell, { runs }: History): boolean {
@@ -33,18 +34,6 @@ export function hasSeen({ id }: Cell, input: Input, history: History): boolean {
   const [run, latest] = [history.latestOf(id), history.latestOf(input.parent.id)];
   if (!run || !latest) return false;
   const before = history.runs.slice(0, history.runs.lastIndexOf(run));
-  const seen = before.findLast((each) => defines(each, input.name));
+  const seen = originOf(input.name, before, 'value or type');
   return input.isMutable ? seen === latest : seen?.source === latest.source;
-}
-
-/** Returns the run that defined a value or a type, unless its cell is gone or a later attempt has failed. */
-export function definerOf(name: string, history: History): Run | undefined {
-  const run = history.runs.findLast(
-    (each) => defines(each, name) || (each.declares.includes(name) && history.isCurrent(each)),
-  );
-  return run && defines(run, name) && !run.isDeleted ? run : undefined;
-}
-
-function defines({ defined, types = [] }: Run, name: string): boolean {
-  return defined.includes(name) || types.includes(name);
 }

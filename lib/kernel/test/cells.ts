@@ -25,6 +25,12 @@ export const CELLS: Record<string, [...cells: string[], shows: string | RegExp]>
     'readLimit()',
     '6',
   ],
+  'a function sees a redefinition during the rest of the redefining cell': [
+    'const ttl: number = 10;',
+    'function expiry() { return ttl; }',
+    'let ttl = 20, before = expiry(); ttl++; [before, expiry()]',
+    '[ 20, 21 ]',
+  ],
   'a failed cell keeps what it declared before, and names of earlier cells': [
     'const early = 1; const late = 2;',
     'const early = 3; throw new Error(); const late = 4;',

@@ -50,6 +50,8 @@ export interface Shown {
   isError: boolean;
   /** The texts of the displays that would be saved with the notebook, which leaves out the progress line. */
   notices: string[];
+  /** The last text of the progress line. */
+  progress?: string;
   /** The metadata of the cell's value. */
   metadata?: Record<string, unknown>;
 }
@@ -63,6 +65,9 @@ export function newKernel(folder: string = __dirname) {
     }
     if (type === 'error') {
       Object.assign(shown, { result: `${content.ename}: ${content.evalue}`, isError: true });
+    }
+    if ((type === 'display_data' || type === 'update_display_data') && content.metadata.progress) {
+      shown.progress = String(content.data['text/plain']);
     }
     if (type === 'display_data' && !content.metadata.progress) {
       shown.notices.push(String(content.data['text/plain']));

@@ -1,9 +1,8 @@
 // Decides which cells can run on a page, from the names that each cell uses but doesn't declare.
-import type { Program } from 'acorn';
-import { analyze } from 'eslint-scope';
 import * as browser from '../../browser';
 import { pageQuestions } from '../../grade/questions/check';
 import * as everything from '../../index';
+import { referencesOf } from '../../kernel/references';
 import type { Needs } from '../client/course';
 import {
   importedName,
@@ -49,7 +48,9 @@ export function analyseCells(sources: string[]): CellFacts[] {
       return hasModule(String(value)) ? 'nothing' : 'server';
     });
     const body = program.body.filter(({ type }) => type !== 'ImportDeclaration');
-    const used = freeNames({ ...program, body }).map((name) => needsOfName.get(name));
+    const used = referencesOf({ ...program, body }, parsed.code).uses.map((name) =>
+      needsOfName.get(name),
+    );
     let needs = greatest([...imports, ...used, needsOfCheck(question)]);
     // PGlite has only one connection, so a cell that opens another needs a real server.
     if (needs === 'postgres' && /\.connect\(/.test(source)) needs = 'server';
@@ -66,12 +67,6 @@ function tryToParse(source: string): ParsedCell | undefined {
   } catch {
     return undefined;
   }
-}
-
-function freeNames(program: Program): string[] {
-  const tree = program as Parameters<typeof analyze>[0];
-  const { globalScope } = analyze(tree, { ecmaVersion: 2022, sourceType: 'module' });
-  return globalScope!.through.map(({ identifier }) => identifier.name);
 }
 
 function needsOfImport(module: string, name: string): Needs {

@@ -141,7 +141,7 @@ function link(direction: string, notebook?: Notebook): string {
 
 const RESET = '<button class="reset" hidden></button>';
 const VERSIONS = '<div class="versions"></div>';
-const OVERRIDDEN = `<p class="notice" data-part="overridden" hidden>A cell further down declares or changes a variable that this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check.</p>`;
+const OVERRIDDEN = '<p class="notice" data-part="overridden" hidden></p>';
 
 /**
  * Returns the HTML of a code cell, with its saved output and its buttons.

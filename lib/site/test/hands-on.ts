@@ -199,6 +199,25 @@ export function testHandsOnInFull(site: Site): void {
     await cellOf(page, 'answer').getByText('✗ Not yet. See the check below.').waitFor();
   });
 
+  test("notices name a function's older value, and a later cell that may change the grade", async () => {
+    const cells = [
+      code('helper', "import { check } from '../lib';\nconst a = 'A', build = () => a;"),
+      code('answer', 'const myOrdering = build();'),
+      code('check', "await check('1.5', myOrdering)"),
+      code('later', "const a = 'B';\nbuild()"),
+    ];
+    const page = await openFixture(site, cells, 'exercise');
+    await run(cellOf(page, 'later'));
+    assert.match(
+      await cellOf(page, 'later').innerText(),
+      /build still uses the a from its own cell/,
+    );
+    assert.match(
+      await cellOf(page, 'check').innerText(),
+      /“const a = 'B';” declares or may change a,/,
+    );
+  });
+
   test('an answer with its check directly below shows its progress, and can be stopped', async () => {
     const page = await site.open('exercises/1-what-the-storage-refused.html');
     const answer = cellOf(page, 'ts-answer');

@@ -24,10 +24,12 @@ onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
   clearOutput();
   let verdict: PlainVerdict | undefined;
   let passes = false;
+  let notices: string[] = [];
   const error = await new Promise<string | undefined>((resolve) => {
     failCell = (thrown) => resolve(describeError(thrown, request.index));
     runCell(request)
-      .then(({ result }) => {
+      .then(({ result, notices: found }) => {
+        notices = found;
         if (result instanceof Checked) verdict = plain(result.verdict);
         passes = isPass(result);
         resolve(undefined);
@@ -38,6 +40,7 @@ onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
     type: 'outcome',
     html: await outputAsHtml(),
     error,
+    notices,
     verdicts: mapValues(verdicts, plain),
     verdict: error ? undefined : verdict,
     passes: passes && !error,

@@ -23,6 +23,7 @@ export class Cell {
   readonly cover?: Cover;
   /** Whether the cell's result is visible to the reader. */
   isShown: boolean;
+  private readonly notice = element('div', { className: 'notice' });
 
   constructor(
     readonly section: HTMLElement,
@@ -86,7 +87,10 @@ export class Cell {
   }
 
   /** Shows the output or the error of a run. */
-  show({ html, error = '' }: Outcome): void {
+  show({ html, error = '', notices = [] }: Outcome): void {
+    this.notice.innerHTML = notices.map(drawProse).join('');
+    if (this.isShown && notices.length > 0) this.part('result').before(this.notice);
+    else this.notice.remove();
     this.part('error').textContent = error;
     if (error && !html) return this.markOutdated();
     this.part('result').classList.remove('old');
@@ -94,6 +98,15 @@ export class Cell {
     // give away an answer.
     if (this.isShown) this.part('result').innerHTML = html;
     if (this.isShown && this.explanation) this.explanation.open = true;
+  }
+
+  /** Says why the grade may differ from this check's verdict. */
+  describeLaterChange(later: Cell, name: string): void {
+    this.part('overridden').replaceChildren(
+      `Further down, ${later.name} declares or may change `,
+      element('code', {}, name),
+      ', which this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check.',
+    );
   }
 
   /** Fills in the result that a prediction had when the course was built. */

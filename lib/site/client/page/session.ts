@@ -1,6 +1,6 @@
 import { gradedSource } from '../course';
 import { store } from '../work/browser-store';
-import { dependenciesOf, fingerprintOf } from '../work/fingerprint';
+import { dependenciesOf, fingerprintOf, laterChangeOf } from '../work/fingerprint';
 import { savedVerdict, saveMark } from '../work/marks';
 import { TaskMark } from '../work/task-marks';
 import type { Progress } from '../worker/messages';
@@ -122,7 +122,9 @@ export class Session {
       const verdict = savedVerdict(store, cell.question, this.fingerprintOf(cell));
       const needsOne = !cell.isShown || (cell.isOutdated && !cell.followsTyping);
       if (verdict && needsOne) cell.showSavedVerdict(verdict);
-      cell.part('overridden').hidden = this.dependenciesOf(cell).at(-1) === cell;
+      const change = laterChangeOf(cell.index, this.gradedSources);
+      cell.part('overridden').hidden = !change;
+      if (change) cell.describeLaterChange(this.cells[change.index], change.name);
     }
   }
 

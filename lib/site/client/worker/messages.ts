@@ -14,6 +14,8 @@ export type PlainVerdict = Pick<Verdict, 'result' | 'message'>;
 export interface Outcome {
   html: string;
   error?: string;
+  /** Warnings that the result depends on the older definition of a name. */
+  notices?: string[];
   /** What the cell's checks found, by question. */
   verdicts?: Record<string, PlainVerdict>;
   /** The verdict that is the cell's result, as it is in a task. */

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { newKernel, type Shown } from './test/in-process';
+
+const BOTH = 'const x = 1; const f = () => x;';
+const KEPT = /^`f` still uses the `x` from its own cell[^\n]*$/;
+const COMPUTED = /^`y` may still depend on an earlier `x`[^\n]*$/;
+const NONE = /^$/;
+
+const CASES: Record<string, [cells: string[], result: string, notice: RegExp]> = {
+  "a function keeps its own cell's constant": [[BOTH, 'const x = 2; f()'], '1', KEPT],
+  'the new definition has its own cell': [[BOTH, 'const x = 2;', '[x, f()]'], '2,1', KEPT],
+  'another function calls it': [[BOTH, 'const g = () => f();', 'const x = 2; g()'], '1', KEPT],
+  'it keeps an import': [
+    ["import { sep as x } from 'path'; const f = () => x;", 'const x = 2; f()'],
+    '/',
+    KEPT,
+  ],
+  'it keeps an equal list': [
+    ['const x = [], f = () => x.push(1);', 'const x = []; f(); x.length'],
+    '0',
+    KEPT,
+  ],
+  'a value was computed earlier': [
+    ['const x = 1;', 'const y = x;', 'const x = 2;', 'y'],
+    '1',
+    COMPUTED,
+  ],
+  'a function computed it': [
+    ['const x = 1;', 'const f = () => x;', 'const y = f();', 'const x = 2; y'],
+    '1',
+    COMPUTED,
+  ],
+  'the function has its own cell': [
+    ['const x = 1;', 'const f = () => x;', 'const x = 2; f()'],
+    '2',
+    NONE,
+  ],
+  'the function is copied too': [[BOTH, 'const x = 2; const f = () => x; f()'], '2', NONE],
+  'the constant is copied unchanged': [[BOTH, 'const x = 1; f()'], '1', NONE],
+  'a parameter has the same name': [['const x = 1, f = (x) => x;', 'const x = 2; f(3)'], '3', NONE],
+  'a pattern binds both names': [['const [x, y] = [1, 3];', 'const x = 2; y'], '3', NONE],
+};
+
+for (const [name, [cells, result, notice]] of Object.entries(CASES)) {
+  test(`the notices are true if ${name}`, async () => {
+    // Only the course's JupyterLab sends the whole notebook.
+    for (const notebook of [{}, { codeOfCells: { ...cells } as object }]) {
+      const { execute } = newKernel();
+      const run = (index: number): Promise<Shown> =>
+        execute(cells[index], { cellId: String(index), ...notebook } as never);
+      for (let index = 0; index < cells.length - 1; index++) await run(index);
+      for (const shown of [await run(cells.length - 1), await run(cells.length - 1)]) {
+        assert.equal(shown.result, result);
+        assert.match(shown.notices.join('\n'), notice);
+        assert.doesNotMatch(shown.progress ?? '', /uses the last definition/);
+      }
+    }
+  });
+}
