@@ -42,6 +42,20 @@ test('a verdict says which cell counted, and why', async () => {
   );
 });
 
+test('a grade names a later cell that changes what an answer uses', async () => {
+  const said = await judged([
+    "import { check } from '../lib'; const balance = () => 150, ordering = 'APABBAB';",
+    "const scenario1 = { get finalBalance() { return balance(); }, refused: 'nothing' };",
+    "await check('1.1', scenario1)",
+    "const scenario2 = { finalBalance: 1, refused: 'nothing' }, myOrdering = ordering;",
+    "const balance = () => 0, ordering = 'A';",
+    'scenario2.finalBalance = 0;',
+  ]);
+  assert.match(said[0], /^failed in 2: .*The 5th code cell of the notebook redefines `balance`/);
+  assert.match(said[1], /The 6th code cell of the notebook may modify `scenario2`\./);
+  assert.match(said[4], /^passed(?!.*redefines)/);
+});
+
 test('a failure names its first cause', async () => {
   const said = await judged([
     "import { runOrdering, timelime } from '../lib';",

@@ -1,11 +1,13 @@
 import truncate from 'lodash/truncate';
 import upperFirst from 'lodash/upperFirst';
 import { wordsOf } from '../../../kernel/names';
+import { originOf } from '../../../kernel/origin';
 import { failed, type Question, type Verdict } from '../../checks/question';
 import { quote } from '../../checks/message';
 import { placeOf } from '../cell-place';
 import { type Cell, checks, declares, isPlainCheck, withoutComments } from '../cells';
 import { enforce, LIMITS } from '../limits';
+import { findLaterChanges } from './later-change';
 import type { CellOutcome, Judgement } from './protocol';
 import { supervise } from './supervise';
 
@@ -77,7 +79,7 @@ export async function judgeCells(
 export interface Explained extends Pick<Verdict, 'result' | 'message'> {
   /** The number of the cell that was graded. Cells of all types are counted, starting from 1. */
   cell?: number;
-  /** A warning that the graded cell may not be the one that the learner intended. */
+  /** A warning that the graded code may not be what the learner intended. */
   note?: string;
 }
 
@@ -95,14 +97,14 @@ export function explain(
 ): Explained {
   const all = cells.map((cell, index): RunCell => ({
     ...cell,
-    ...outcomes[index],
+    ...(outcomes[index] ?? { defined: [] }),
     number: index + 1,
     place: () => placeOf(cells, index),
   }));
   const declaring = all.filter((cell) => cell.declared?.includes(answer) ?? declares(cell, answer));
   const definitions = declaring.filter(({ type }) => type === 'code');
   const last = definitions.at(-1);
-  const lastThatRan = definitions.findLast(({ defined }) => defined?.includes(answer));
+  const lastThatRan = originOf(answer, definitions);
   let counted = inline?.counted ? all[inline.index] : (lastThatRan ?? last);
   const notes: string[] = [];
 
@@ -132,6 +134,10 @@ export function explain(
       `${upperFirst(places)} each define \`${answer}\`, so only the last definition was graded.`,
     );
   }
+  if (counted && result !== 'not attempted') {
+    const check = all.slice(counted.number - 1).find((cell) => checks(cell, id)) ?? counted;
+    notes.push(...describeLaterChanges(answer, all, check));
+  }
   if (result !== 'passed') {
     if (inline && !inline.counted) {
       notes.push(
@@ -157,9 +163,21 @@ export function explain(
   };
 }
 
-interface RunCell extends Cell, Partial<CellOutcome> {
+interface RunCell extends Cell, CellOutcome {
   number: number;
   place(): string;
+}
+
+function describeLaterChanges(answer: string, all: RunCell[], { number }: RunCell): string[] {
+  const changes = findLaterChanges(answer, all.slice(0, number), all.slice(number));
+  if (changes.length === 0) return [];
+  return [
+    ...changes.map(
+      ({ cell, name, verb }) =>
+        `The ${cell.place()} ${verb} \`${name}\`${name === answer ? '' : ', which your answer uses'}.`,
+    ),
+    "Because the grade is calculated after all cells have run, it may differ from the result of this question's check. If the later code is only an experiment, remove it.",
+  ];
 }
 
 /**

@@ -6,12 +6,16 @@ import { inspect } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { compileCell, type CompiledCell } from '../../../kernel/compile';
 import { tslab } from '../../../kernel/display';
+import { outlineOf } from '../../../kernel/outline';
+import type { References } from '../../../kernel/references';
 import { Cells } from '../../../kernel/run';
 import { Types } from '../../../kernel/types';
 import { Shown } from '../../../show/shown';
 import { judge, notAttempted, type Question, type Verdict } from '../../checks/question';
 import { check, questions } from '../../questions';
 import type { CellOutcome, Job, Judgement, Message, Step } from './protocol';
+
+type RunnableCell = CompiledCell & { references?: References };
 
 const MAX_MESSAGE_LENGTH = 2_000;
 
@@ -48,7 +52,8 @@ async function runJob(job: Job): Promise<void> {
   attributeTimers();
   for (const [index, cell] of compiled) {
     await beginStep({ phase: 'run', index });
-    await send({ type: 'cell', index, outcome: await run(notebook, cell) });
+    const outcome = { ...cell.references, ...(await run(notebook, cell)) };
+    await send({ type: 'cell', index, outcome });
   }
   for (const question of questions.filter(({ id }) => job.questions.includes(id))) {
     await beginStep({ phase: 'judge', id: question.id });
@@ -76,8 +81,8 @@ function libraryFor(directory: string): object {
  * Returns the compiled cells by their index. As in a notebook, a cell with a syntax or type error
  * is left out.
  */
-async function compile({ directory, cells }: Job): Promise<Map<number, CompiledCell>> {
-  const compiled = new Map<number, CompiledCell>();
+async function compile({ directory, cells }: Job): Promise<Map<number, RunnableCell>> {
+  const compiled = new Map<number, RunnableCell>();
   const types = new Types(directory);
   for (const { index, source } of cells) {
     await beginStep({ phase: 'compile', index });
@@ -98,10 +103,19 @@ async function compile({ directory, cells }: Job): Promise<Map<number, CompiledC
     await send({ type: 'cell', index, outcome: { declared: namesOf(cell), defined: [], error } });
     if (error) continue;
     await types.keep(source, cell.names);
-    compiled.set(index, cell);
+    compiled.set(index, { ...cell, references: referencesIn(source, cell) });
   }
   await types.close();
   return compiled;
+}
+
+/** The references only explain a grade, so a cell still counts if they can't be found. */
+function referencesIn(source: string, cell: CompiledCell): References | undefined {
+  try {
+    return outlineOf(source, cell);
+  } catch {
+    return undefined;
+  }
 }
 
 async function run(notebook: Cells, cell: CompiledCell): Promise<CellOutcome> {

@@ -1,4 +1,5 @@
 // The messages between the grader and the process that runs a notebook.
+import type { References } from '../../../kernel/references';
 import type { Verdict } from '../../checks/question';
 
 /** The cells that the process has to run, and the questions that it has to judge afterwards. */
@@ -14,7 +15,7 @@ export interface Job {
 export type Step =
   { phase: 'start' } | { phase: 'compile' | 'run'; index: number } | { phase: 'judge'; id: string };
 
-export interface CellOutcome {
+export interface CellOutcome extends Partial<References> {
   /** The names that the cell declares, which are unknown if it has a syntax error. */
   declared?: string[];
   /** The names that the cell gave a value before it finished or failed. */
