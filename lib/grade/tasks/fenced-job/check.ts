@@ -5,6 +5,7 @@ import { requireFunction, task } from '../task';
 import { LONGEST_STREAK } from './delays';
 import type { Method } from './drawing';
 import {
+  AMOUNTS,
   concurrentScenario,
   type Job,
   type JobScenario,
@@ -16,6 +17,8 @@ import {
 
 const PAUSE: Setback = { pauseMs: PAUSE_MS };
 const RIVAL_WITHDRAWS: Setback = { ...PAUSE, rivalAmount: 30 };
+/** B withdraws as much as A, so it leaves the balance that A's rejected write would have left. */
+const RIVAL_MATCHES: Setback = { ...PAUSE, rivalAmount: AMOUNTS.A };
 /** B can't afford this amount, so it raises the account's highest token but not the statement's. */
 const RIVAL_ONLY_READS: Setback = { ...PAUSE, rivalAmount: Infinity };
 
@@ -23,7 +26,7 @@ const SETBACKS: Record<Method, Setback[]> = {
   'lock.acquire': [{ fault: 'busy' }, { fault: 'error' }],
   'lock.release': [{ fault: 'error' }],
   'account.read': [RIVAL_WITHDRAWS, PAUSE, RIVAL_ONLY_READS],
-  'account.write': [RIVAL_WITHDRAWS, PAUSE, RIVAL_ONLY_READS],
+  'account.write': [RIVAL_WITHDRAWS, PAUSE, RIVAL_ONLY_READS, RIVAL_MATCHES],
   'statement.write': [RIVAL_WITHDRAWS, PAUSE],
 };
 const MAX_SETBACKS = 2;

@@ -29,7 +29,7 @@ export type Script = (
 ) => Setback | undefined;
 
 export const PAUSE_MS = 15_000;
-const AMOUNTS: Record<string, number> = { A: 50, B: 10 };
+export const AMOUNTS: Record<string, number> = { A: 50, B: 10 };
 
 /** Returns the only run in which A calls the job and meets the setbacks of a script. */
 export function scriptedScenario(job: Job, openingBalance: number, script: Script): JobScenario {

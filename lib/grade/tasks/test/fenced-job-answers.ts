@@ -235,6 +235,17 @@ export const wrong: Record<string, [Withdraw, RegExp]> = {
     ),
     /returned `true`.*never made/,
   ],
+  'taking the intended balance as proof that a rejected write was made': [
+    (services, amount) => {
+      let intended: number | undefined;
+      return afterRead(async (_, __, token, balance) => {
+        if (balance === intended) return publish(services, token, balance);
+        intended = balance - amount;
+        return balance >= amount && writeBoth(services, token, intended);
+      })(services, amount);
+    },
+    /returned `true`.*never made/,
+  ],
   'returning false after a rejected account write': [
     writing(
       async (services, token, balance) => (await writeBoth(services, token, balance)) ?? false,
