@@ -45,9 +45,9 @@ END $$;
 -- IF NOT EXISTS lets you repeat this stage after a failure. It also hides a clash with an existing
 -- column, so first confirm that your tables have none of these columns.
 --
--- The new columns change the result of SELECT *. If a client has prepared such a query on either table
--- as a named statement, it fails with "cached plan must not change result type" until the client
--- prepares it again or reconnects. Before you run this stage, make those queries list their columns.
+-- The new columns change the results of SELECT * and RETURNING *. If a client has prepared such a query
+-- on either table as a named statement, it fails with "cached plan must not change result type" until the
+-- client prepares it again or reconnects. Before you run this stage, make those queries list their columns.
 BEGIN;
 SET LOCAL lock_timeout = '2 s';
 ALTER TABLE import_lock
