@@ -1,7 +1,7 @@
 // What a `NotebookFile` needs from its surroundings, and what it reports to them.
 
 export interface Notebook {
-  cells: { source: string | string[] }[];
+  cells: { id?: string; source: string | string[] }[];
 }
 
 /**

@@ -103,7 +103,10 @@ export function newPanel(path: string, cells: Saved[], defaultKernelName: string
       return content.widgets.map((cell) => cell.model);
     },
     toJSON: () => structuredClone({ cells: content.widgets.map(({ saved }) => saved) }),
-    fromJSON: (notebook: { cells: Saved[] }) => (content.widgets = notebook.cells.map(newCell)),
+    fromJSON(notebook: { cells: Saved[] }) {
+      content.widgets = notebook.cells.map(newCell);
+      ydoc.emit('update');
+    },
   };
   const started = { ready: Promise.resolve(), isReady: true };
   const context = {
@@ -127,6 +130,12 @@ export function newPanel(path: string, cells: Saved[], defaultKernelName: string
       return context.isDisposed;
     },
     close: () => (context.isDisposed = true),
+    /** Replaces cells in one step. The new cells have clocks from 100. */
+    splice(start: number, count: number, ...added: Saved[]) {
+      const widgets = structuredClone(added).map((saved, index) => newCell(saved, 100 + index));
+      content.widgets.splice(start, count, ...widgets);
+      ydoc.emit('update');
+    },
     type(id: string, source: string) {
       cell(id).saved.source = source;
       model.dirty = true;

@@ -39,6 +39,21 @@ const STORIES: Record<string, Story> = {
     endsSaved: true,
   },
   "an edit in a conflict's copy": { clients: { A: learner(['type', 'type']), E: editorOfCopy } },
+  'two removals': {
+    clients: { A: learner(['type', 'remove', 'type', 'remove']) },
+    upTo: 2,
+    endsSaved: true,
+  },
+  'a removal and a failed request': {
+    clients: { A: learner(['type', 'remove']) },
+    faults: { lost: 1 },
+    upTo: 2,
+    endsSaved: true,
+  },
+  'a removal during a reload': {
+    clients: { A: learner(['focus', 'type', 'remove']), E: editor },
+    upTo: 2,
+  },
   'a rename': { clients: { A: learner(['type', 'rename']), E: editor } },
   'a return to a checkpoint': { clients: { A: learner(['type', 'checkpoint']) } },
   'everything together, and one preemption or fault': {

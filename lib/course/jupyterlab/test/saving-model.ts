@@ -59,6 +59,8 @@ export class Server {
 export const newScreen = () => ({
   path: PATH,
   source: '',
+  /** The text of removed cells, which the tab can still restore. */
+  removed: '',
   typed: [] as string[],
   state: 'saved' as State,
 });
@@ -84,7 +86,7 @@ type Client = (
   shared: { server: Remote<Server>; screen: Screen },
   name: string,
 ) => Promise<unknown>;
-type Deed = 'type' | 'focus' | 'rename' | 'checkpoint';
+type Deed = 'type' | 'remove' | 'focus' | 'rename' | 'checkpoint';
 
 /** Returns a learner who does these things in order, and presses `button` at any time after the banner has appeared. */
 export function learner(deeds: Deed[], button?: 'useFile' | 'useTab'): Client {
@@ -113,6 +115,12 @@ export function learner(deeds: Deed[], button?: 'useFile' | 'useTab'): Client {
         screen.typed.push(word);
         screen.source += word;
         file.update();
+      },
+      async remove() {
+        const before = tab.notebook();
+        screen.removed += screen.source;
+        screen.source = '';
+        await file.keep(before, before.cells);
       },
       focus: () => file.refresh(),
       async rename() {
@@ -168,7 +176,10 @@ export function raceSaving({ isHub, endsSaved, ...options }: Story) {
     shared: { server: inMemory(() => new Server(!isHub)), screen: clientState(newScreen) },
     invariants: {
       'typed text is in a tab or a file': (seen) =>
-        hasAllWords(seen, [...filesIn(seen), ...screensIn(seen).map(({ source }) => source)]),
+        hasAllWords(seen, [
+          ...filesIn(seen),
+          ...screensIn(seen).map(({ source, removed }) => source + removed),
+        ]),
     },
     atEnd: {
       'typed text is in a file': (seen) => hasAllWords(seen, filesIn(seen)),
