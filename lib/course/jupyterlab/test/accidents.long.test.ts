@@ -133,6 +133,34 @@ describe('an accident in JupyterLab', needsBrowser, () => {
     assert.equal(course.cells(file).mine, '//');
   });
 
+  test("the toolbar's scissors keep a copy, and the notice's advice brings the cell back", async () => {
+    const file = await open('cut');
+    await typeOn(' just now');
+    await learner.notebook.locator('[data-command="notebook:cut-cell"]').first().click();
+    await learner.until('the cell is gone', () => !course.read(file).includes('"mine"'));
+    const copies = copiesOf('cut');
+    assert.deepEqual(
+      copies.map((copy) => course.cells(copy).mine),
+      ['// start just now'],
+    );
+    assert.match(await notice(copies[0]).innerText(), /Edit > Undo Cell Operation/);
+    await lab.page.getByRole('menuitem', { name: 'Edit', exact: true }).click();
+    await lab.page.getByRole('menuitem', { name: /^Undo Cell Operation/ }).click();
+    await untilOnDisk(() => [file], '// start just now');
+    await notice(copies[0]).waitFor({ state: 'detached' });
+  });
+
+  test("a double click chooses an option, and doesn't show the other answers", async () => {
+    await lab.open(manifest.find(({ number }) => number === '99')!.file);
+    await lab.scrollTo('md-predict-thermostat');
+    const cell = await learner.cell('md-predict-thermostat');
+    await cell.locator('summary').first().dblclick();
+    await learner.untilStill();
+    assert.equal(await cell.locator('details[open]:visible').count(), 1);
+    await cell.locator('p').first().dblclick();
+    await cell.locator('.cm-content').waitFor();
+  });
+
   test('a new notebook is saved as it is typed', async () => {
     await lab.page.evaluate(async () => {
       const args = { cwd: 'notebooks', kernelName: 'tslab' };
