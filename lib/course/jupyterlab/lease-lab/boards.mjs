@@ -7,7 +7,7 @@ const POLL_MS = 50;
 /** We stop waiting for a board if its cell hasn't been running for this long. */
 const LOADING_MS = 10_000;
 
-/** For each cell whose board is about to be replaced, the keys that wait for the new board. @type {WeakMap<Cell, string[]>} */
+/** For each cell whose board is about to be replaced, the keys that wait for the new board. @type {WeakMap<Cell, KeyboardEvent[]>} */
 const earlyKeys = new WeakMap();
 
 /**
@@ -16,15 +16,16 @@ const earlyKeys = new WeakMap();
  *
  * @param {Panel} panel @param {KeyboardEvent} event
  */
-export function pressOnBoard(panel, { key, ctrlKey, metaKey, altKey }) {
+export function pressOnBoard(panel, event) {
+  const { key, ctrlKey, metaKey, altKey } = event;
   if (ctrlKey || metaKey || altKey || !/^(\S|Backspace)$/.test(key)) return false;
   const { widgets, activeCellIndex } = panel.content;
   const cells = [widgets[activeCellIndex], widgets[activeCellIndex - 1]].filter(Boolean);
   const waiting = cells.map((cell) => earlyKeys.get(cell)).find(Boolean);
-  waiting?.push(key);
+  waiting?.push(event);
   if (waiting) return true;
   const cell = cells.find((each) => showsBoard(panel, each));
-  return cell !== undefined && press(cell, key);
+  return cell !== undefined && press(cell, event);
 }
 
 /**
@@ -36,7 +37,7 @@ export function pressOnBoard(panel, { key, ctrlKey, metaKey, altKey }) {
 export async function awaitNewBoard(cell) {
   const { model } = cell;
   if (earlyKeys.has(cell) || !hasBoard(cell)) return;
-  /** @type {string[]} */
+  /** @type {KeyboardEvent[]} */
   const keys = [];
   earlyKeys.set(cell, keys);
   const oldOutput = model.outputs?.get(0);
@@ -50,11 +51,11 @@ export async function awaitNewBoard(cell) {
   for (const key of keys) press(cell, key);
 }
 
-/** Returns whether the cell's board has a button for the key. @param {Cell} cell @param {string} key */
-function press(cell, key) {
+/** Returns whether the cell's board has a button for the key. @param {Cell} cell @param {KeyboardEvent} event */
+function press(cell, event) {
   const board = frameOf(cell)?.contentDocument;
   // The id of a move's button is its letter.
-  const ids = key === 'Backspace' ? ['undo'] : [key, key.toUpperCase(), key.toLowerCase()];
+  const ids = event.key === 'Backspace' ? ['undo'] : lettersOf(event);
   const [button] = ids.flatMap((id) => board?.getElementById(id) ?? []);
   if (!button) return false;
   // A move takes the focus into the frame, so we take it back.
@@ -62,6 +63,21 @@ function press(cell, key) {
   button.click();
   focused?.focus({ preventScroll: true });
   return true;
+}
+
+/**
+ * Returns the letters that a key may stand for, with the best match first. A key of a non-Latin layout
+ * also stands for the Latin letter of its `keyCode`, as it does in JupyterLab's shortcuts. The game has
+ * the same rule, and `keys.unit.test.ts` tests both copies.
+ *
+ * @param {{ key: string, keyCode: number }} event
+ */
+export function lettersOf({ key, keyCode }) {
+  const letters = [key, key.toUpperCase(), key.toLowerCase()];
+  const latin = String.fromCharCode(keyCode);
+  if (/[\p{ASCII}\p{Script=Latin}]/u.test(key) || !/[A-Z]/.test(latin)) return letters;
+  const cases = [latin.toLowerCase(), latin];
+  return [...letters, ...(key === key.toLowerCase() ? cases : cases.reverse())];
 }
 
 /** @param {Cell} cell */

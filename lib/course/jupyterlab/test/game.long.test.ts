@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { listLevels } from '../../../site/build/levels';
+import { pressRussianA } from '../../../site/test/keyboard';
 import { winPuzzleIn } from '../../../site/test/puzzles';
 import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
@@ -51,7 +52,9 @@ describe('the game in JupyterLab', needsBrowser, () => {
     await lab.page.locator('iframe[data-game]:visible').scrollIntoViewIfNeeded();
     await game.locator('#A').click();
     await game.locator('#undo:enabled').waitFor();
-    await lab.page.keyboard.type('APBBBA');
+    await pressRussianA(lab.page);
+    assert.match(await game.locator('#A').innerText(), /writes/);
+    await lab.page.keyboard.type('PBBBA');
     await game.getByText('You won in').waitFor();
     const { height } = (await game.locator('.game').boundingBox())!;
     assert.ok(height <= 760, `The game is ${height} px high.`);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, describe, test } from 'node:test';
 import { manifest } from '../../../manifest';
+import { pressRussianA } from '../../../site/test/keyboard';
 import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
 import { LAPTOP, Learner } from './learner';
@@ -76,7 +77,8 @@ describe('a key in command mode', needsBrowser, () => {
       await press(...keys.split(','));
       assert.deepEqual(await cells(), shipped, keys);
     }
-    await lab.page.getByText('That key was ignored').last().waitFor();
+    const notice = lab.page.getByText('That key was ignored').last();
+    assert.match(await notice.innerText(), /click it first.*menu\.$/);
   });
 
   test('changes nothing as part of a line that is typed after Ctrl+Enter', async () => {
@@ -132,6 +134,19 @@ describe('a key in command mode', needsBrowser, () => {
     await select(CELLS['an answer']);
     await learner.deleteCell();
     assert.equal((await cells()).length, shipped.length - 1);
+    await press('z');
+    assert.deepEqual(await cells(), shipped);
+  });
+
+  test('undoes and redoes a move', async () => {
+    await select(CELLS['an answer']);
+    await lab.command('notebook:move-cell-down');
+    const moved = await cells();
+    for (const key of ['z', 'Shift+Z', 'z']) {
+      await learner.untilStill();
+      await press(key);
+      assert.deepEqual(await cells(), key === 'z' ? shipped : moved, key);
+    }
   });
 
   test("makes a board's move straight after Shift+Enter, which still works afterwards", async () => {
@@ -146,6 +161,8 @@ describe('a key in command mode', needsBrowser, () => {
     assert.ok(await board.locator('#X').isDisabled());
     await press('Backspace', 'Backspace');
     assert.ok(await board.locator('#undo').isDisabled());
+    await pressRussianA(lab.page);
+    assert.ok(await board.locator('#undo').isEnabled(), 'A Russian key makes no move.');
     await lab.pressShiftEnter();
   });
 

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { lettersOf as lettersInGame } from '../../../site/client/game/letters';
+import { lettersOf } from '../lease-lab/boards.mjs';
 import { judgeKey, runsCell } from '../lease-lab/key-rules.mjs';
 import { guardCells } from '../lease-lab/keys.mjs';
 import { FakeLab } from './fake-lab';
@@ -117,6 +119,18 @@ for (const [key, stack] of Object.entries({ Z: 'undoStack', 'Shift Z': 'redoStac
     });
     assert.deepEqual(taken, [false, true, false]);
   });
+
+  test(`${key} reverses a move, unless that would lose text that was typed since`, async (t) => {
+    const { panel, isTaken } = await openGuarded(t);
+    const { undoManager } = panel.context.model.sharedModel;
+    undoManager.undoing = stack === 'redoStack';
+    undoManager[stack].push({ insertions: { clients: new Map([[1, [{ clock: 100, len: 1 }]]]) } });
+    panel.splice(0, 2, code('b'), code('a'));
+    panel.type('a', 'in another cell');
+    assert.equal(isTaken(key), false);
+    panel.type('b', 'in the moved cell');
+    assert.equal(isTaken(key), true);
+  });
 }
 
 /** Gives a cell a board with the move A, and returns the list of its buttons that have been pressed. */
@@ -162,6 +176,23 @@ test("keys wait for a running cell's new board, however long the cell takes", as
   isTaken('A');
   assert.deepEqual([onOld, onNew], [[], ['A', 'undo', 'A']]);
 });
+
+for (const [layout, key, keyCode, letters] of [
+  ['Russian', 'ф', 65, 'фФaA'],
+  ['Russian', 'Ф', 65, 'ФфAa'],
+  ['Russian', 'ж', 186, 'жЖ'],
+  ['Hebrew', 'ש', 65, 'שaA'],
+  ['AZERTY', 'q', 81, 'qQ'],
+  ['Dvorak', 'x', 66, 'xX'],
+  ['Dvorak', ',', 87, ','],
+  ['BÉPO', 'é', 87, 'éÉ'],
+] as const) {
+  test(`on a board, the ${layout} key ${key} stands for ${letters}`, () => {
+    for (const rule of [lettersOf, lettersInGame]) {
+      assert.equal([...new Set(rule({ key, keyCode }))].join(''), letters);
+    }
+  });
+}
 
 test('the focus returns to the notebook after a move', async (t) => {
   const { panel, isTaken } = await openGuarded(t);

@@ -4,6 +4,7 @@ import { type Board, drawBoard } from '../game/board';
 import { drawBriefing, markNextSteps } from '../game/briefing';
 import { fitIntoNotebook } from '../game/fit';
 import { showLastMove } from '../game/last-move';
+import { lettersOf } from '../game/letters';
 import type { ListedLevel } from '../game/level';
 import { drawLevelList } from '../game/level-list';
 import { openLink, openModel } from '../game/open-level';
@@ -38,7 +39,7 @@ sheet.onkeydown = (event) => {
   const { key, ctrlKey, metaKey, altKey } = event;
   if (ctrlKey || metaKey || altKey) return;
   const moves = board.level.moves(board.ordering);
-  const letter = [key, key.toUpperCase(), key.toLowerCase()].find((each) => each in moves);
+  const letter = lettersOf(event).find((each) => each in moves);
   const action = key === 'Backspace' ? 'undo' : letter;
   if (action === undefined) return;
   event.preventDefault();
