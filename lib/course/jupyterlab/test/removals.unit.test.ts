@@ -108,6 +108,6 @@ test("another course's notebook gets no copy", async (t) =>
   assert.deepEqual(await play(t, 'remove', CELLS, 'python3'), { files: 'A B own', shown: '' }));
 
 test('a notebook whose format has no ids gets no copy', async (t) => {
-  const cells = CELLS.map(({ id: _, ...cell }) => cell as Saved);
+  const cells = CELLS.map(({ cell_type, source }) => ({ cell_type, source }) as Saved);
   assert.deepEqual(await play(t, 'remove', cells), { files: 'B own', shown: '' });
 });
