@@ -90,6 +90,15 @@ test('a course that was made', async (t) => {
     assert.match(clone.read(clone.keptIn('notebooks')[0]), /mine[^]*late/);
   });
 
+  await t.test('gets no copy from a reset whose write fails', () => {
+    const clone = copy('full');
+    clone.sh('git init; git add .; git commit -m Course');
+    clone.edit(LESSON, { answer: 'mine' });
+    const withFullDisk = ['-c', 'ulimit -f 0; exec "$@"', 'sh', PYTHON, RESET, '01'];
+    assert.match(clone.attempt('sh', ...withFullDisk).stderr, /File too large/);
+    assert.deepEqual([clone.cells(LESSON).answer, clone.keptIn('notebooks')], ['mine', []]);
+  });
+
   await t.test('is reset even if the changes were committed', () => {
     const clone = copy('clone');
     clone.sh('git init; git add .; git commit -m Course');

@@ -19,7 +19,7 @@ from nbclient.exceptions import CellExecutionError, DeadKernelError
 
 from exercise import exercise_of, without_marks
 from needs import prepare_programs, reason_not_to_run, reason_to_skip
-from notebooks import committed, find, is_unedited, keep_copy, read_notebook, stamped, text_of, write
+from notebooks import committed, find, is_unedited, read_notebook, replace_keeping_copy, stamped, text_of, write
 from progress import drop_progress
 from shipped import record_shipped
 
@@ -113,8 +113,9 @@ def save(texts: dict[Path, str], source: Path, original: str) -> None:
         raise ValueError(f"{source} was saved during the run, so nothing was written. Run the command again.")
     for file, text in texts.items():
         if file != source:
-            keep_answers(file, text)
-        write(file, text)
+            write_keeping_answers(file, text)
+        else:
+            write(file, text)
 
 
 def export(entries: list[dict], folder: Path, solved: bool) -> int:
@@ -133,8 +134,7 @@ def export(entries: list[dict], folder: Path, solved: bool) -> int:
                 for cell in exercise.cells[1:]:  # the title stays the exercise's
                     cell.source = answers[cell.id]
             folder.mkdir(parents=True, exist_ok=True)
-            keep_answers(file, text_of(exercise))
-            write(file, text_of(exercise))
+            write_keeping_answers(file, text_of(exercise))
         except UNREADABLE as error:
             raise SystemExit(f"Can't make {file} from {source_of(entry)}: {error}") from None
         print(f"✓ {file}")
@@ -160,9 +160,11 @@ def parse(text: str | None):
     return without_marks(read_notebook(text))
 
 
-def keep_answers(file: Path, replacement: str) -> None:
+def write_keeping_answers(file: Path, replacement: str) -> None:
     if file.exists() and saved(file) != replacement and not is_unedited(file.read_bytes()):
-        keep_copy(file)
+        replace_keeping_copy(file, replacement)
+    else:
+        write(file, replacement)
 
 
 def difference(file: Path, old: str, text: str) -> str:

@@ -95,15 +95,20 @@ def is_unedited(content: bytes | str) -> bool:
         return False
 
 
-def keep_copy(file: Path) -> None:
+def replace_keeping_copy(file: Path, text: str) -> None:
     copy = file.with_suffix(time.strftime(".kept-%Y-%m-%d-%H%M%S.ipynb"))
     while copy.exists():
         copy = copy.with_stem(f"{copy.stem}-2")
     try:
-        # The caller is about to replace the file. Jupyter writes in place, so a save until then reaches the link too.
+        # We are about to replace the file. Jupyter writes in place, so a save until then reaches the link too.
         os.link(file.resolve(), copy)
     except OSError:  # Some disks have no links.
         shutil.copy2(file, copy)
+    try:
+        write(file, text)
+    except OSError:
+        copy.unlink()  # The file is unchanged, and a link to it would change with every later save.
+        raise
     print(f"Your copy is kept as {copy}.")
 
 

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from exercise import exercise_of
-from notebooks import committed, find_each, git, is_unedited, keep_copy, read_notebook, stamped, text_of, write
+from notebooks import committed, find_each, git, is_unedited, read_notebook, replace_keeping_copy, stamped, text_of, write
 
 
 def fresh(entry: dict) -> tuple[str | None, str]:
@@ -49,9 +49,10 @@ for entry in entries:
         print(f"{file} was not changed, because it is already {state}.")
         continue
     if file.exists():
-        keep_copy(file)
-    file.parent.mkdir(exist_ok=True)
-    write(file, text)
+        replace_keeping_copy(file, text)
+    else:
+        file.parent.mkdir(exist_ok=True)
+        write(file, text)
     print(f"{file} has been restored, {state}. If JupyterLab still shows your version, choose File > Reload Notebook from Disk.")
 if unavailable:
     raise SystemExit(f"This course has no unedited copy of {', '.join(unavailable)}: take one from your download.")
