@@ -4,6 +4,7 @@ import * as fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { command, fromCaller, setUp } from './command.mjs';
+import { copyExtensions, EXTENSIONS } from '../setup/extensions.mjs';
 import { registerKernels, unregisterKernels } from '../setup/kernelspecs.mjs';
 import { DEFAULT_PREFIX, describeRelease } from '../setup/shared.mjs';
 import { isWritable, SHARED_RELEASE } from '../update/installation.mjs';
@@ -18,8 +19,6 @@ Put these options after "--", as in: sudo npm run share -- --remove
 
 Run it again after each "npm run update". lib/course/hub/README.md is the guide for teachers.`;
 
-const JUPYTERLAB = 'lib/course/jupyterlab';
-const EXTENSIONS = ['lease-lab', 'lease-lab-shared'];
 /** Students need to read these. The rest, such as git's credentials, keeps its permissions. */
 const SHARED_PARTS = ['lib', 'data', 'node_modules', '.venv', 'package.json', 'package-lock.json'];
 /** If the owner has used `npm start` here, this directory contains their JupyterLab's secrets. */
@@ -78,22 +77,6 @@ function makeReadOnlyForOthers() {
   execFileSync('chmod', [mode, '.']);
   const files = [...SHARED_PARTS, '-path', PRIVATE_PART, '-prune', '-o', '!', '-type', 'l'];
   execFileSync('find', [...files, '-exec', 'chmod', mode, '{}', '+']);
-}
-
-/**
- * JupyterLab serves the files in an extension's directory. That is how students get the game and
- * the course's style sheet without any change to the hub's configuration.
- *
- * @param {string} directory
- */
-function copyExtensions(directory) {
-  for (const name of EXTENSIONS) {
-    fs.rmSync(join(directory, name), { recursive: true, force: true });
-    fs.cpSync(join(JUPYTERLAB, name), join(directory, name), { recursive: true });
-  }
-  const files = join(directory, 'lease-lab-shared');
-  fs.cpSync(join(JUPYTERLAB, 'custom.css'), join(files, 'custom.css'));
-  fs.cpSync('lib/dist/pages', join(files, 'pages'), { recursive: true });
 }
 
 /** @param {string} data Jupyter's data directory */

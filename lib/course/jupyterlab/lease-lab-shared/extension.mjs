@@ -64,6 +64,7 @@
 
   /** @param {{ shell: Shell }} app */
   const activate = ({ shell }) => {
+    if (Object(window)._JUPYTERLAB['lease-lab']?.isLabTooOld?.()) return;
     void addStyle();
     shell.currentChanged.connect(async () => {
       const tab = shell.currentWidget;

@@ -55,6 +55,7 @@ export class FakeLab {
   private readonly extensions: any[] = [];
 
   readonly app: any = {
+    info: { isConnected: true },
     shell: { currentChanged: new Signal(), widgets: () => this.openPanels() },
     docRegistry: { addWidgetExtension: (_: string, each: object) => this.extensions.push(each) },
     commands: {
@@ -96,6 +97,7 @@ export class FakeLab {
     };
     Object.assign(globalThis, {
       window: this.window,
+      location: new URL('http://127.0.0.1:8888/lab'),
       document: { createElement: element, head: element(), hasFocus: () => true },
       ResizeObserver: Observer,
       MutationObserver: Observer,
@@ -111,7 +113,8 @@ export class FakeLab {
   async open(path: string, cells: Saved[], kernelName = 'tslab'): Promise<any> {
     const panel = newPanel(path, cells, kernelName);
     this.prepare(panel);
-    panel.context.contentsModel = { hash: (this.contents.files[path] = textOf(cells)) };
+    this.contents.files[path] = textOf(cells);
+    panel.context.contentsModel ??= { hash: textOf(cells) };
     this.sessions.push({ id: path, path, kernel: { connections: 1, execution_state: 'idle' } });
     await this.show(panel);
     return panel;

@@ -1,4 +1,4 @@
-import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,11 +8,21 @@ import type { Browser } from 'playwright-core';
 import { freePort } from '../../../real/servers/server';
 import { launchBrowser } from '../../../test/needs';
 import { DESKTOP, JupyterLabPage } from './jupyterlab-page';
+import { copyExtensions } from '../../setup/extensions.mjs';
 import { copyShippedCourse } from '../../test/scratch';
 import { untilListening } from '../../test/terminal';
 import { writeShipped } from '../../../test/shipped';
 
 const STOP_TIMEOUT_MS = 60_000;
+
+/** The options of a plain JupyterLab, which finds both extensions where `npm run share` puts them. */
+export const AS_ON_A_HUB = [
+  '--ip=127.0.0.1',
+  '--allow-root',
+  '--LabApp.extension_manager=readonly',
+  '--LabApp.news_url=None',
+  '--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate',
+];
 
 /** JupyterLab as `npm start` opens it, in a browser, on a copy of the course as it was shipped. */
 export class JupyterLab extends JupyterLabPage {
@@ -21,10 +31,28 @@ export class JupyterLab extends JupyterLabPage {
   private browser?: Browser;
   /** The address that `npm start` prints. */
   private address = '';
+  /** Further variables for the server's next start. */
+  readonly env: NodeJS.ProcessEnv = {};
 
-  constructor() {
+  /** @param options configure the server. `AS_ON_A_HUB` leaves out the course's configuration. */
+  constructor(private readonly options = ['--config=lib/course/jupyterlab/config.py']) {
     super();
     afterEach((t) => this.keepPictureOfFailure(t));
+  }
+
+  /** Installs Python packages that only this server sees, and returns their directory. */
+  install(...packages: string[]): string {
+    const target = (this.env.PYTHONPATH = `${this.folder}-packages`);
+    const install = ['pip', 'install', '--quiet', '--no-deps', '--target', target, ...packages];
+    const env = { ...process.env, UV_SYSTEM_CERTS: '1' };
+    // uv is faster than pip, but it fails if only pip knows the company's mirror.
+    if (spawnSync('uv', install, { env }).status !== 0) {
+      execFileSync('python', ['-m', 'venv', `${target}/venv`]);
+      execFileSync(`${target}/venv/bin/python`, ['-m', ...install]);
+    }
+    this.env.JUPYTER_CONFIG_PATH = `${target}/etc/jupyter`;
+    this.env.JUPYTER_PATH = `${target}/share/jupyter:${process.env.JUPYTER_PATH}`;
+    return target;
   }
 
   /** @param path is added to the address. By default, it names a directory, so that no notebook opens. */
@@ -34,6 +62,7 @@ export class JupyterLab extends JupyterLabPage {
     for (const part of ['node_modules', 'lib/dist'])
       symlinkSync(resolve(part), join(this.folder, part));
     execFileSync(process.execPath, ['lib/dist/course/commands/site.js', '--game']);
+    if (this.options === AS_ON_A_HUB) copyExtensions(join(this.folder, '.venv/labextensions'));
     this.address = await this.startServer();
     this.browser = await launchBrowser();
     const context = await this.browser.newContext({ viewport });
@@ -72,7 +101,9 @@ export class JupyterLab extends JupyterLabPage {
   async stop(): Promise<void> {
     await this.browser?.close();
     await this.stopServer();
-    rmSync(this.folder, { recursive: true, force: true });
+    for (const path of [this.folder, `${this.folder}-packages`]) {
+      rmSync(path, { recursive: true, force: true });
+    }
   }
 
   private async visit(window: JupyterLabPage, path: string): Promise<void> {
@@ -99,9 +130,9 @@ export class JupyterLab extends JupyterLabPage {
       '--expose-app-in-browser',
       `--ServerApp.root_dir=${this.folder}`,
     ];
-    const args = ['-m', 'jupyterlab', '--config=lib/course/jupyterlab/config.py', ...settings];
+    const args = ['-m', 'jupyterlab', ...this.options, ...settings];
     const own = join(this.folder, '.venv'); // no settings yet, and no notebook is trusted
-    const env = { ...process.env, JUPYTER_CONFIG_DIR: own, JUPYTER_DATA_DIR: own };
+    const env = { ...process.env, JUPYTER_CONFIG_DIR: own, JUPYTER_DATA_DIR: own, ...this.env };
     this.server = spawn('python', args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
     return new Promise((found, fail) => {
       let log = '';

@@ -152,6 +152,14 @@ test("a link's anchor is shown, and its cell is selected", async (t) => {
   assert.deepEqual([view.scrollTop, panel.content.activeCellIndex], [700, 1]);
 });
 
+test("the cells of another course's notebook aren't touched", async (t) => {
+  const lab = new FakeLab(t, keepPositions);
+  const setFragment = t.mock.fn();
+  lab.prepare = (panel) => Object.assign(panel, { content: undefined, setFragment });
+  (await lab.open('a', [], 'python3')).setFragment('#title');
+  assert.deepEqual(setFragment.mock.calls[0].arguments, ['#title']);
+});
+
 const press = (key: string) => (lab: FakeLab) =>
   lab.window.dispatchEvent(Object.assign(new Event('keydown'), { key }));
 
