@@ -37,7 +37,8 @@ export class GuardedFile {
     const file = await this.#disk.read(this.path());
     if (!file) return undefined;
     if (this.#isOwnWrite(file.text)) this.accept(file.version);
-    return { ...file, isForeign: file.version !== this.#knownVersion };
+    const { version, text, pairedText } = file;
+    return { version, text: pairedText ?? text, isForeign: version !== this.#knownVersion };
   }
 
   /**
@@ -61,13 +62,16 @@ export class GuardedFile {
 
   /**
    * The reply to a write has no version, and it may be lost, so we recognise our own writes by their
-   * text. An empty file counts as ours too if we have tried to write it, because a full disk has that effect.
+   * text. A truncated file counts as ours too if we have tried to write it, because a full disk has that effect.
    *
    * @param {string} text
    */
   #isOwnWrite(text) {
-    if (text === '') return this.#unconfirmedWrites.size > 0;
     const typed = typedIn(text);
-    return typed !== undefined && this.#unconfirmedWrites.has(typed);
+    if (typed === undefined) return isTruncated(text) && this.#unconfirmedWrites.size > 0;
+    return this.#unconfirmedWrites.has(typed);
   }
 }
+
+/** Jupyter puts a notebook's outer braces on lines of their own. @param {string} text */
+const isTruncated = (text) => text === '' || (text.startsWith('{\n') && !text.includes('\n}'));
