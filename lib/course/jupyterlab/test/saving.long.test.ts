@@ -4,6 +4,7 @@ import { after, before, describe, test, type TestContext } from 'node:test';
 import type { Route } from 'playwright-core';
 import { needsBrowser } from '../../../test/needs';
 import { JupyterLab } from './jupyterlab';
+import { DESKTOP } from './jupyterlab-page';
 import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 declare const window: any; // in the page
@@ -167,6 +168,25 @@ describe('saving in JupyterLab', needsBrowser, () => {
     assert.equal(course.cells(file).mine, '// theirs');
     assert.equal(course.cells(copy!).mine, '// mine');
   });
+
+  for (const name of ['Load the version on disk', "Keep this tab's version"]) {
+    test(`at 200% zoom, a conflict leaves room for the cells, and Enter on "${name}" returns to them`, async (t) => {
+      const file = await openNotebook(t, name.slice(0, 4));
+      await lab.type('mine', '// mine');
+      course.edit(file, { mine: '// theirs' });
+      await requestSave();
+      await untilSaved();
+      await lab.page.setViewportSize({ width: 640, height: 360 });
+      t.after(() => lab.page.setViewportSize(DESKTOP));
+      await lab.untilStill(lab.page.locator('.jp-NotebookPanel'));
+      const cells = await lab.page.locator('.jp-WindowedPanel-outer').boundingBox();
+      await banner().getByRole('button', { name }).press('Enter');
+      await lab.page.getByText(`is kept as ${file.replace('.ipynb', '')}`).waitFor();
+      await lab.untilStill(lab.page.locator('.jp-NotebookPanel'));
+      const focused = await lab.page.locator('.jp-Cell.jp-mod-active:focus-within').count();
+      assert.deepEqual({ hasRoom: cells!.height > 100, focused }, { hasRoom: true, focused: 1 });
+    });
+  }
 
   test('of several simultaneous writes that expect one version, only one succeeds', async (t) => {
     const file = await openNotebook(t, 'simultaneous');

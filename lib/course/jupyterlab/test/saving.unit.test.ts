@@ -4,27 +4,44 @@ import { test, type TestContext } from 'node:test';
 import { bannerText } from '../lease-lab/banner.mjs';
 import type { Status } from '../lease-lab/saving-ports';
 import { ownFiles } from '../lease-lab/saving.mjs';
-import { workIn } from '../lease-lab/work.mjs';
+import { isNotebook, workIn } from '../lease-lab/work.mjs';
 import { FakeLab, httpError, textOf } from './fake-lab';
 import { code, element } from './fake-panel';
 
 const PATH = 'a.ipynb';
 const FULL = httpError(500, 'No space left');
 const OFFLINE = new TypeError('Failed to fetch');
+const LOGGED_OUT = httpError(403, 'Forbidden');
+const HUB = 'http://127.0.0.1:8000/user/ada/lab';
 
-const BANNERS: [Omit<Status, 'differsFromFile'>, autosaves: boolean, text: RegExp][] = [
+const BANNERS: [
+  Omit<Status, 'differsFromFile'>,
+  autosaves: boolean,
+  text: RegExp,
+  address?: string,
+][] = [
   [{ state: 'saved' }, true, /^$/],
   [{ state: 'edited' }, false, /^$/],
   [{ state: 'saving' }, true, /^$/],
   [{ state: 'loading', copyPath: 'copy' }, true, /^$/],
   [{ state: 'conflict', copyPath: 'copy' }, true, /now saves to copy\. Which version/],
-  [{ state: 'failed', error: FULL }, true, /No space left.*fix the cause.*resume by itself/],
+  [{ state: 'failed', error: FULL }, true, /No space left.*fix the cause.*keeps trying/],
   [{ state: 'failed', error: FULL, copyPath: 'copy' }, false, /aren't saved.*Then save again/],
-  [{ state: 'failed', error: OFFLINE }, true, /can't be reached.*start the server again/],
+  [
+    { state: 'failed', error: OFFLINE },
+    true,
+    /can't be reached.*"npm start -- --port 8890".*copy your/,
+  ],
+  [{ state: 'failed', error: OFFLINE }, true, /start the server again\. /, HUB],
+  [{ state: 'failed', error: LOGGED_OUT }, true, /login.*address that "npm start" printed/],
+  [{ state: 'failed', error: LOGGED_OUT }, true, /log in again in another tab/, HUB],
+  [{ state: 'failed', error: httpError(403, 'Permission denied') }, true, /denied.*fix the cause/],
 ];
-for (const [status, autosaves, text] of BANNERS) {
-  test(`the banner in the state ${status.state} matches ${text}`, () =>
-    assert.match(bannerText({ ...status, differsFromFile: true }, autosaves) ?? '', text));
+for (const [status, autosaves, text, address = 'http://127.0.0.1:8890/lab'] of BANNERS) {
+  test(`the banner in the state ${status.state} matches ${text}`, () => {
+    Object(globalThis).location = new URL(address);
+    assert.match(bannerText({ ...status, differsFromFile: true }, autosaves) ?? '', text);
+  });
 }
 
 /** Opens a notebook whose cell has the text `old`, and performs the steps of a story. */
@@ -57,6 +74,17 @@ async function play(t: TestContext, story: string) {
     'writes fail': () => t.mock.method(contents, 'save', () => Promise.reject(FULL)),
     'reads fail': () => t.mock.method(contents, 'get', () => Promise.reject(httpError(503))),
     'reads hang': () => t.mock.method(contents, 'get', () => new Promise(() => {})),
+    'a write takes 40 s': () => {
+      // Like a hub's server, this write compares no hash.
+      const save = async (path: string, file: object) => {
+        await new Promise((resolve) => setTimeout(resolve, 40_000));
+        return contents.save(path, { ...file, expected_hash: undefined });
+      };
+      t.mock.method(contents, 'save', save, { times: 1 });
+    },
+    'wait 35 s': () => lab.pass(35_000),
+    truncate: () => (contents.files[PATH] = '{\n "cells": [\n  {\n  }'),
+    'failed merge': () => (contents.files[PATH] = '{\n<<<<<<< HEAD\n}\n'),
     repair: () => t.mock.restoreAll(),
     'use the file': () => click(/^Load the version on disk/),
     'use the tab': () => click(/^Keep this tab/),
@@ -106,11 +134,16 @@ const ENDINGS: [story: string, tab: string, files: string, banner?: RegExp][] = 
   [`${CONFLICT}, writes fail, use the tab`, 'mine*', 'theirs mine', /Which version/],
   [`${CONFLICT}, writes fail, retype, use the file`, 'later*', 'theirs mine', /No space/],
 
-  ['writes fail, type, wait', 'mine*', 'old', /No space.*by itself/],
+  ['writes fail, type, wait', 'mine*', 'old', /No space.*keeps trying/],
   ['writes fail, type, wait long, repair, wait', 'mine', 'mine'],
   ['reads fail, type, wait', 'mine*', 'old', /reported an error/],
   ['reads hang, type, wait long', 'mine*', 'old', /can't be reached/],
   ['reads hang, type, wait long, repair, wait long', 'mine', 'mine'],
+  ['a write takes 40 s, type, wait 35 s', 'mine*', 'old', /can't be reached/],
+  ['a write takes 40 s, type, wait, retype, wait 35 s, wait long', 'later', 'later'],
+  ['writes fail, type, wait, truncate, repair, wait', 'mine', 'mine'],
+  ['writes fail, type, wait, failed merge, repair, wait', 'mine*', 'damaged mine', /Which version/],
+  ['truncate, type, wait', 'mine*', 'damaged mine', /Which version/],
 
   ['type, discard, wait', 'closed', 'old'],
   ['autosave off, type, close with Save', 'closed', 'mine'],
@@ -124,7 +157,9 @@ for (const [story, tab, files, banner = /^$/] of ENDINGS) {
     const { lab, panel } = await play(t, story);
     const shown = panel.cell('a').saved.source + (panel.context.model.dirty ? '*' : '');
     assert.equal(panel.isDisposed ? 'closed' : shown, tab);
-    const saved = Object.values(lab.contents.files).map((text) => JSON.parse(text).cells[0].source);
+    const saved = Object.values(lab.contents.files).map((text) =>
+      isNotebook(text) ? JSON.parse(text).cells[0].source : 'damaged',
+    );
     assert.equal(saved.join(' '), files);
     const [text, ...buttons] = panel.node.firstChild?.children ?? [{ textContent: '' }];
     assert.match(text.textContent, banner);
