@@ -44,8 +44,11 @@ export interface Tab {
 
 /** The server's files. A version is a string that changes whenever a file's contents change. */
 export interface Disk {
-  /** Returns `undefined` if the file is missing. */
-  read(path: string): Promise<{ text: string; version: string } | undefined>;
+  /**
+   * Returns `undefined` if the file is missing. If jupytext has paired the file with a newer text file,
+   * `pairedText` is the notebook that both make up.
+   */
+  read(path: string): Promise<{ text: string; version: string; pairedText?: string } | undefined>;
   /** Fails if the file is missing, or isn't a notebook. */
   load(path: string): Promise<{ notebook: Notebook; version: string }>;
   /**
