@@ -233,7 +233,7 @@ export class Executor {
     const run = async ({ cellId, source, isImportsOnly }: Prerequisite) => {
       // Imports run without their cell's id, because the rest of that cell still hasn't run.
       const ids = isImportsOnly ? { cellId: undefined, importsOf: cellId } : { cellId };
-      const earlier = { ...cell, ...ids, source };
+      const earlier = { ...cell, ...ids, source, neededBy: cell.cellId };
       // Stack traces find a cell's source map by its title, so every title has to be different.
       const { error } = await this.#run(earlier, `earlier cell ${++this.#hiddenCount}`, true);
       if (!error && !isImportsOnly) this.#ranFirst[cellId] = source;
@@ -250,13 +250,21 @@ export class Executor {
     return error;
   }
 
-  #olderValues({ cellId }: CellRequest, outline: Outline): OlderValue[] {
-    return findOlderValues({ ...outline, cellId, defined: outline.declares }, this.#history.runs);
+  #olderValues({ cellId, source }: CellRequest, outline: Outline): OlderValue[] {
+    const { runs } = this.#history;
+    const current = runs.filter(
+      (run) => this.#history.isCurrent(run) && (!cellId || run.cellId !== cellId),
+    );
+    return findOlderValues(
+      { ...outline, cellId, source, defined: outline.declares },
+      runs,
+      current,
+    );
   }
 
   /** Such a notice isn't part of the progress line, because it has to be saved with the cell's result. */
   #showNotice(text = ''): void {
-    const data = { 'text/plain': text, 'text/markdown': text };
+    const data = { 'text/plain': text, 'text/markdown': text.replace(/^/gm, '> ') };
     if (text) this.#publish({ type: 'display_data', content: { data, metadata: {} } });
   }
 

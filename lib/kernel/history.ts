@@ -9,6 +9,8 @@ export interface CellRequest {
   cellId?: string;
   /** If only a cell's imports run, this has that cell's id, and `cellId` is missing. */
   importsOf?: string;
+  /** If the kernel runs this code on another cell's behalf, this is that cell's id. */
+  neededBy?: string;
   /** The ids of the cells that were deleted since the previous request. */
   deletedCells: string[];
   source: string;

@@ -5,12 +5,15 @@ import type { Binding, References } from './references';
 
 export interface CellRun extends Defining, References {
   cellId?: string;
+  source?: string;
 }
 
 export interface OlderValue {
   name: string;
   /** The function that keeps the older value, or the value that was computed from it. */
-  user: Binding;
+  user: string;
+  /** In the last case, a function reads the name, and we can't tell whether it has been called yet. */
+  reason: 'same cell' | 'computed' | 'perhaps computed';
 }
 
 /**
@@ -18,8 +21,13 @@ export interface OlderValue {
  *
  * @param cell the cell that is about to run, with all the names that it would define
  * @param earlier the runs before it, with the oldest first
+ * @param current those of them whose definitions are still in the notebook
  */
-export function findOlderValues(cell: CellRun, earlier: CellRun[]): OlderValue[] {
+export function findOlderValues(
+  cell: CellRun,
+  earlier: CellRun[],
+  current: CellRun[] = earlier,
+): OlderValue[] {
   const runs = [...earlier, cell];
   const found = new Map<string, OlderValue>();
   const visited = new Set<string>();
@@ -28,20 +36,29 @@ export function findOlderValues(cell: CellRun, earlier: CellRun[]): OlderValue[]
    * @param seen the runs that had happened when the name was read
    * @param computed the value for which it was read, unless the cell itself reads it
    */
-  function visit(name: string, run: CellRun, seen: CellRun[], computed?: Binding): void {
+  function visit(name: string, run: CellRun, seen: CellRun[], computed?: string): void {
     const binding = bindingOf(name, run);
     const key = `${name} ${runs.indexOf(run)} ${seen.length}`;
     if (!binding || visited.has(key)) return;
     visited.add(key);
-    const user = binding.isDeferred ? computed : (computed ?? binding);
+    const user = binding.isDeferred ? computed : (computed ?? name);
     const scope = binding.isDeferred ? seen : runs.slice(0, runs.indexOf(run) + 1);
-    for (const { name: read } of binding.reads) {
+    for (const { name: read, isInFunction } of binding.reads) {
       const used = originOf(read, [...scope, run]);
       if (!used) continue;
-      if (!isSame(read, used, originOf(read, runs)!) && !found.has(read)) {
-        found.set(read, { name: read, user: user ?? binding });
-      }
       visit(read, used, scope, user);
+      const latest = originOf(read, [...current, cell]);
+      if (!latest || runs.indexOf(latest) <= runs.indexOf(used) || isSame(read, used, latest))
+        continue;
+      if (used === run || !isInFunction) {
+        found.set(read, {
+          name: read,
+          user: name,
+          reason: isInFunction ? 'same cell' : 'computed',
+        });
+      } else if (!found.has(read)) {
+        found.set(read, { name: read, user: user!, reason: 'perhaps computed' });
+      }
     }
   }
 
@@ -52,19 +69,22 @@ export function findOlderValues(cell: CellRun, earlier: CellRun[]): OlderValue[]
   return [...found.values()];
 }
 
-export function describeOlderValue({ name, user }: OlderValue): string {
-  return user.isDeferred
-    ? `\`${user.name}\` still uses the \`${name}\` from its own cell, although another cell has redefined \`${name}\`. To change what it uses, edit the cell that defines \`${user.name}\`.`
-    : `\`${user.name}\` may still depend on an earlier \`${name}\`, which has since been redefined. To change \`${user.name}\`, edit the earlier definition of \`${name}\`.`;
+export function describeOlderValue({ name, user, reason }: OlderValue): string {
+  const fact = {
+    'same cell': `\`${user}\` still uses the earlier \`${name}\`, because both are defined in the same cell.`,
+    computed: `\`${user}\` was computed from the earlier \`${name}\`, and hasn't been computed again.`,
+    'perhaps computed': `If \`${user}\` stores a result that was computed from the earlier \`${name}\`, that result hasn't been updated.`,
+  }[reason];
+  return `\`${name}\` has been redefined. ${fact} To change \`${name}\` everywhere, edit its earlier definition instead.`;
 }
 
 export function bindingOf(name: string, { bindings }: Partial<References>): Binding | undefined {
   return bindings?.find((each) => each.name === name);
 }
 
-/** Two runs of one cell count as the same definition, because `outdated.ts` reports an edit between them. */
+/** Rerunning an unchanged cell, or copying a definition unchanged, doesn't count as a redefinition. */
 function isSame(name: string, one: CellRun, other: CellRun): boolean {
-  if (one === other || (one.cellId && one.cellId === other.cellId)) return true;
+  if (one.cellId && one.cellId === other.cellId && one.source === other.source) return true;
   const code = bindingOf(name, one)?.repeatableCode;
   return code !== undefined && code === bindingOf(name, other)?.repeatableCode;
 }

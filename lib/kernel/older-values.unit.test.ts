@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { newKernel, type Shown } from './test/in-process';
+import { newKernel, type Shown, STARTS_SERVER } from './test/in-process';
 
 const BOTH = 'const x = 1; const f = () => x;';
-const KEPT = /^`f` still uses the `x` from its own cell[^\n]*$/;
-const COMPUTED = /^`y` may still depend on an earlier `x`[^\n]*$/;
+const KEPT = /^`x` has been redefined. `f` still uses the earlier `x`[^\n]*$/;
+const COMPUTED = /^`x` has been redefined. `y` was computed from the earlier `x`[^\n]*$/;
+const PERHAPS = /^`x` has been redefined. If `y` stores a result[^\n]*$/;
 const NONE = /^$/;
 
 const CASES: Record<string, [cells: string[], result: string, notice: RegExp]> = {
@@ -29,7 +30,7 @@ const CASES: Record<string, [cells: string[], result: string, notice: RegExp]> =
   'a function computed it': [
     ['const x = 1;', 'const f = () => x;', 'const y = f();', 'const x = 2; y'],
     '1',
-    COMPUTED,
+    PERHAPS,
   ],
   'the function has its own cell': [
     ['const x = 1;', 'const f = () => x;', 'const x = 2; f()'],
@@ -58,3 +59,26 @@ for (const [name, [cells, result, notice]] of Object.entries(CASES)) {
     }
   });
 }
+
+test('the notice ends when the new definition is deleted or edited away', async () => {
+  for (const last of [{ cellId: 'c', deletedCells: ['b'] }, { cellId: 'b' }]) {
+    const { runCell, execute } = newKernel();
+    await runCell('a', BOTH);
+    await runCell('b', 'const x = 2;');
+    assert.deepEqual((await execute('f()', last as never)).notices, []);
+  }
+});
+
+test("an experiment with a name from a server's cell can be edited after a cell above has used it", async () => {
+  const { execute } = newKernel();
+  const above = { a: `const x = [1]; ${STARTS_SERVER}`, b: 'const y = x[0];' };
+  const run = (cellId: 'b' | 'c', c: string) => {
+    const codeOfCells = { ...above, c };
+    return execute(codeOfCells[cellId], { cellId, codeOfCells });
+  };
+  for (const id of ['c', 'b'] as const) await run(id, 'const x = [2]; [x, y]');
+  await run('c', 'const x = (;');
+  const { result, notices } = await run('c', 'const x = [3]; [x, y]');
+  assert.equal(result, '3,2');
+  assert.match(notices.join(), COMPUTED);
+});

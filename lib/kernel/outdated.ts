@@ -18,16 +18,20 @@ export interface OutdatedName {
 
 /** Finds an outdated name that a cell would read, either directly or through other names. */
 export function findOutdated(
-  { cellId, notebook }: CellRequest,
+  { cellId, neededBy, notebook }: CellRequest,
   outline: Outline,
   history: History,
 ): OutdatedName | undefined {
+  // A cell that waits for this one can't run first, so an error that asked for it would be a dead end.
+  const isWaiting = (run?: Run): boolean => !!neededBy && run?.cellId === neededBy;
   // The cell's own earlier run is about to be superseded, and an emptied cell declares nothing.
   const counts = (run: Run): boolean =>
     (!cellId || run.cellId !== cellId) &&
+    !isWaiting(run) &&
     history.isCurrent(run) &&
     editedSource(run, notebook)?.trim() !== '';
   for (const [name, origin] of history.readBy(outline)) {
+    if (isWaiting(origin)) continue;
     const run = history.runs.findLast((each) => each.declares.includes(name) && counts(each));
     if (!run && origin) return { name, reason: 'removed', source: origin.source };
     if (!run) continue;

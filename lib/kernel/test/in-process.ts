@@ -11,6 +11,8 @@ import type { Types } from '../types';
 
 /** A cell with this comment is refused as if it had a type error. */
 export const TYPE_ERROR = '// type error';
+/** A cell with this statement counts as having started a server. */
+export const STARTS_SERVER = 'const runningServer = true;';
 const TYPES: Pick<Types, 'check' | 'keep'> = {
   check: async (source) =>
     source.includes(TYPE_ERROR) ? [{ message: 'Wrong type.', code: 1, line: 1, column: 1 }] : [],
@@ -38,7 +40,12 @@ class MainThread extends EventEmitter {
       (error) => ({ error: describeError(error) }),
     );
     const names = { shared: Object.keys(this.#cells.names), defined: this.#cells.defined };
-    const ended: CellEnded = { type: 'ended', ...outcome, ...names, hasStartedServer: false };
+    const ended: CellEnded = {
+      type: 'ended',
+      ...outcome,
+      ...names,
+      hasStartedServer: names.defined.includes('runningServer'),
+    };
     this.emit('message', ended);
   }
 }

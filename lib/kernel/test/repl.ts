@@ -98,7 +98,7 @@ export async function compareWithRepl(start: () => RunCell, numRuns: number): Pr
       if (!mayKeep) assert.deepEqual(notices, [], story);
       if (result === expected) tally[result === 'throws' ? 'throws' : 'same'] += 1;
       else {
-        assert.ok(result !== 'throws' && /from its own cell/.test(notices.join()), story);
+        assert.ok(result !== 'throws' && /still uses the earlier/.test(notices.join()), story);
         tally.kept += 1;
       }
     }
