@@ -26,6 +26,10 @@ describe('mistakes in an exercise on the pages', needsBrowser, () => {
     await page.goto(site.url(`${solutionOf(exercises[0]).name}.html`));
     await page.getByRole('row', { name: /1\.5.*failed/ }).waitFor();
     assert.equal(await gradeOnPage(page), '2 of 10 points');
+    assert.match(
+      await page.locator('.points').innerText(),
+      /grade for 1\.3 may differ.* scenario3\./,
+    );
     assert.deepEqual(gradeInTerminal(notebook), ['2 of 10 points']);
   });
 });

@@ -208,13 +208,10 @@ export function testHandsOnInFull(site: Site): void {
     ];
     const page = await openFixture(site, cells, 'exercise');
     await run(cellOf(page, 'later'));
-    assert.match(
-      await cellOf(page, 'later').innerText(),
-      /build still uses the a from its own cell/,
-    );
+    assert.match(await cellOf(page, 'later').innerText(), /build still uses the earlier a,/);
     assert.match(
       await cellOf(page, 'check').innerText(),
-      /“const a = 'B';” declares or may change a,/,
+      /“const a = 'B';” redefines or may modify a,/,
     );
   });
 

@@ -103,9 +103,9 @@ export class Cell {
   /** Says why the grade may differ from this check's verdict. */
   describeLaterChange(later: Cell, name: string): void {
     this.part('overridden').replaceChildren(
-      `Further down, ${later.name} declares or may change `,
+      `Further down, ${later.name} redefines or may modify `,
       element('code', {}, name),
-      ', which this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check.',
+      ', which this answer uses. Because your grade is calculated after all cells have run, it may differ from the result of this check. If the later code is only an experiment, remove it.',
     );
   }
 

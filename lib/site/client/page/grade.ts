@@ -3,7 +3,8 @@ import { type Grade, RESULT_SYMBOLS } from '../../../grade/score';
 import type { Exercise } from '../course';
 import { element, find, loadCourse, root } from '../site';
 import { store } from '../work/browser-store';
-import { gradeOf } from '../work/marks';
+import { laterChangeOf } from '../work/fingerprint';
+import { gradeOf, sourcesOf } from '../work/marks';
 import { showProgress } from './cell';
 import { checkAnswers } from './check-answers';
 
@@ -21,9 +22,13 @@ export async function showGrade(section: HTMLElement): Promise<void> {
   let shown = '';
   store.watch(() => {
     const grade = gradeOf(store, exercise);
-    if (JSON.stringify(grade) === shown) return;
-    shown = JSON.stringify(grade);
-    find('.points', section).replaceChildren(...drawGrade(exercise, grade));
+    const notes = describeLaterChanges(exercise);
+    if (JSON.stringify([grade, notes]) === shown) return;
+    shown = JSON.stringify([grade, notes]);
+    find('.points', section).replaceChildren(
+      ...drawGrade(exercise, grade),
+      ...notes.map((text) => element('p', {}, text)),
+    );
     find('.controls', section).hidden = !grade.questions.some(
       ({ result }) => result === 'not checked',
     );
@@ -39,6 +44,16 @@ export async function showGrade(section: HTMLElement): Promise<void> {
     button.disabled = false;
   };
   if ('checksAtOnce' in section.dataset) button.click();
+}
+
+function describeLaterChanges(exercise: Exercise): string[] {
+  const sources = sourcesOf(store, exercise);
+  return exercise.cells.flatMap(({ question }, index) => {
+    const change = question && laterChangeOf(index, sources);
+    if (!change) return [];
+    const [start] = sources[change.index].trim().split('\n');
+    return `The grade for ${question} may differ from the result of its check, because a later cell redefines or may modify ${change.name}. That cell begins with “${start}”.`;
+  });
 }
 
 function drawGrade({ name, cells }: Exercise, grade: Grade): HTMLElement[] {
