@@ -29,7 +29,7 @@ export function keepRemovedCells(app, { Notification }, model, file) {
 
   watchCells(model, async (before, after) => {
     for (const [path, { cells }] of notices) if (areBack(cells)) dismiss(path);
-    const lost = withoutAddedCells(before.cells).filter(
+    const lost = [...withoutAddedCells(before.cells), ...lostAnswers(before, after)].filter(
       (cell) => cell.id && !hasTextOf(after, cell),
     );
     if (lost.length === 0) return;
@@ -43,5 +43,24 @@ export function keepRemovedCells(app, { Notification }, model, file) {
     const text = `One of the course's cells was ${fate}. To get it back, choose Edit > ${command} Cell Operation now, or copy it later from this file:`;
     const actions = [{ label: path, displayType: 'link', callback: () => openNotebook(app, path) }];
     notices.set(path, { id: Notification.warning(text, { autoClose: false, actions }), cells });
+  });
+}
+
+/** Matches the answer's name in `check('1.5', myOrdering)` or `checkToken(issueToken)`. */
+const CHECKED_NAME = /(?<=\bcheck\w*\((?:'[\d.]+', )?)\w+(?=\))/g;
+
+/**
+ * Returns the cells that defined an answer which no cell defines any more. An answer that was merged,
+ * or pasted from a copy, has a new id, so only its code shows that it isn't a scratch cell.
+ *
+ * @param {Notebook} before @param {Notebook} after
+ */
+function lostAnswers(before, after) {
+  const names = before.cells.flatMap(({ source }) => String(source).match(CHECKED_NAME) ?? []);
+  return names.flatMap((name) => {
+    const definition = new RegExp(`\\b(const|let|var|class|function) ${name}\\b`);
+    /** @param {Notebook['cells'][0] & { cell_type?: string }} cell */
+    const defines = (cell) => cell.cell_type === 'code' && definition.test(String(cell.source));
+    return after.cells.some(defines) ? [] : before.cells.filter(defines);
   });
 }

@@ -104,6 +104,21 @@ for (const [story, files, shown = /^$/] of ENDINGS) {
   });
 }
 
+const ANSWER = code(NEW, 'const mine = 1;');
+const CHECK = code('b', "await check('1.5', mine)");
+for (const [name, cells, shown] of [
+  ['an answer that was pasted from a copy', [ANSWER, CHECK], REMOVED],
+  [
+    'a task that was pasted from a copy',
+    [code(NEW, 'function f() {} checkToken(f)'), CHECK],
+    REMOVED,
+  ],
+  ["an experiment with an answer's name", [ANSWER, code('a', 'const mine = 2;'), CHECK], /^$/],
+] as const) {
+  test(`removing ${name} ${shown === REMOVED ? 'makes a' : 'makes no'} copy`, async (t) =>
+    assert.match((await play(t, 'remove', [...cells])).shown, shown));
+}
+
 test("another course's notebook gets no copy", async (t) =>
   assert.deepEqual(await play(t, 'remove', CELLS, 'python3'), { files: 'A B own', shown: '' }));
 
