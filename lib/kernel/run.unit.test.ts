@@ -23,6 +23,17 @@ test('a later cell can assign to a let or a var, and an earlier function sees th
   }
 });
 
+test('an assignment without a semicolon ends at its line', async () => {
+  for (const lines of [
+    'n++ // One\n[1].forEach(() => n++)',
+    '{ const m = n++\n(() => n++)() }',
+    'if (n) n--\nelse do n++\nwhile (n < 2)',
+  ]) {
+    const cell = compileCell(`let n = 0\n${lines}\nn`);
+    assert.deepEqual(await new Cells(__dirname).run(cell), { value: 2 }, lines);
+  }
+});
+
 test("a stopped cell doesn't continue after an `await` or in a `catch`", async () => {
   for (const source of [
     'await 1',
