@@ -75,7 +75,7 @@ export function describeOlderValue({ name, user, reason }: OlderValue): string {
     computed: `\`${user}\` was computed from the earlier \`${name}\`, and hasn't been computed again.`,
     'perhaps computed': `If \`${user}\` stores a result that was computed from the earlier \`${name}\`, that result hasn't been updated.`,
   }[reason];
-  return `\`${name}\` has been redefined. ${fact} To change \`${name}\` everywhere, edit its earlier definition instead.`;
+  return `\`${name}\` has been redefined. ${fact} To change \`${name}\` everywhere, remove the new definition, and edit the earlier definition instead.`;
 }
 
 export function bindingOf(name: string, { bindings }: Partial<References>): Binding | undefined {

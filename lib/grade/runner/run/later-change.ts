@@ -55,7 +55,7 @@ export function findLaterChanges<Cell extends CellOutcome & { source: string }>(
 
 /** Matches the name at the start of an assignment, as in `a.b += 1`, or of a call such as `a.push(1)`. */
 const MODIFIED =
-  /(?<![\w$.])[\w$]+(?=(?:\.[\w$]+|\[[^[\]]*\])*(?:\s*(?:[-+*/]?=(?![=>])|\+\+|--)|\.(?:push|pop|shift|unshift|splice|set|add|delete|clear)\())/g;
+  /(?<![\w$.])[\w$]+(?=(?:\.[\w$]+|\[[^[\]]*\])*(?:\s*(?:[-+*/]?=(?![=>])|\+\+|--)|\.(?:push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear)\())/g;
 
 function mayModify({ source, uses }: CellOutcome & { source: string }, { name }: Binding): boolean {
   return !!uses?.includes(name) && !!withoutComments(source).match(MODIFIED)?.includes(name);

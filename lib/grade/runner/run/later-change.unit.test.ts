@@ -23,6 +23,7 @@ const CASES: Record<string, [above: string[], below: string[], found: string]> =
   ],
   'an imported helper': [[IMPORT, ANSWER], [OTHER], 'redefines h'],
   'an assignment': [['let h = () => 1;', ANSWER], ['h = () => 2'], 'may modify h'],
+  'a sorted list': [['const answer = [2, 1];'], ['answer.sort()'], 'may modify answer'],
   'a modified list': [['const answer = { a: [] };'], ['answer.a.push(1)'], 'may modify answer'],
   "a helper in the answer's cell": [[HELPER + ANSWER], [OTHER], ''],
   'a helper that has already been called': [[HELPER, 'const answer = h();'], [OTHER], ''],
