@@ -38,10 +38,10 @@ describe('a ✓ on a page', needsBrowser, () => {
   test('comes with a warning while a later cell declares the answer again', async () => {
     const page = await withFirstAnswer();
     const pasted = await answer(page, '1.2', RIGHT.replace('150', '160'));
-    assert.match(await checkOf(page, '1.1').innerText(), /further down/);
+    assert.match(await checkOf(page, '1.1').innerText(), /Further down.* scenario1,/);
     assert.match(pasted, /No cell above defines scenario2/);
     await button(answerTo(page, '1.2'), 'Reset').click();
-    assert.doesNotMatch(await checkOf(page, '1.1').innerText(), /further down/);
+    assert.doesNotMatch(await checkOf(page, '1.1').innerText(), /Further down.* scenario1,/);
   });
 
   test('gives way to the first cause when an import is broken', async () => {
