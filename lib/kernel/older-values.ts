@@ -12,7 +12,7 @@ export interface OlderValue {
   name: string;
   /** The function that keeps the older value, or the value that was computed from it. */
   user: string;
-  /** In the last case, a function reads the name, and we can't tell whether it has been called yet. */
+  /** In the last case, we can't tell whether a function or a statement that reads the name has affected the value. */
   reason: 'same cell' | 'computed' | 'perhaps computed';
 }
 
@@ -43,21 +43,19 @@ export function findOlderValues(
     visited.add(key);
     const user = binding.isDeferred ? computed : (computed ?? name);
     const scope = binding.isDeferred ? seen : runs.slice(0, runs.indexOf(run) + 1);
-    for (const { name: read, isInFunction } of binding.reads) {
+    for (const { name: read, place } of binding.reads) {
       const used = originOf(read, [...scope, run]);
       if (!used) continue;
       visit(read, used, scope, user);
       const latest = originOf(read, [...current, cell]);
       if (!latest || runs.indexOf(latest) <= runs.indexOf(used) || isSame(read, used, latest))
         continue;
-      if (used === run || !isInFunction) {
-        found.set(read, {
-          name: read,
-          user: name,
-          reason: isInFunction ? 'same cell' : 'computed',
-        });
+      if (place === 'declaration') {
+        found.set(read, { name: read, user: name, reason: 'computed' });
+      } else if (place === 'function' && used === run) {
+        found.set(read, { name: read, user: name, reason: 'same cell' });
       } else if (!found.has(read)) {
-        found.set(read, { name: read, user: user!, reason: 'perhaps computed' });
+        found.set(read, { name: read, user: user ?? name, reason: 'perhaps computed' });
       }
     }
   }

@@ -32,6 +32,54 @@ const CASES: Record<string, [cells: string[], result: string, notice: RegExp]> =
     '1',
     PERHAPS,
   ],
+  'a loop filled a list': [
+    ['const x = 1, y = []; for (const n of [0]) y.push(n + x);', 'const x = 2; y'],
+    '1',
+    PERHAPS,
+  ],
+  'a callback filled it, through a function': [
+    [
+      'const x = 1;',
+      'const f = () => x;',
+      'const y = []; [0].forEach(() => y.push(f()));',
+      'const x = 2; y',
+    ],
+    '1',
+    PERHAPS,
+  ],
+  'a variable was assigned later': [
+    ['const x = 1;', 'let y; [y] = [x];', 'const x = 2; y'],
+    '1',
+    PERHAPS,
+  ],
+  'an awaited method recorded it': [
+    ['const x = 1, y = { async send(n) { this.n = n } }; await y.send(x);', 'const x = 2; y.n'],
+    '1',
+    PERHAPS,
+  ],
+  'a statement only read the list': [
+    ['const x = 1, y = [3]; y.map((n) => n + x);', 'const x = 2; y'],
+    '3',
+    NONE,
+  ],
+  'another statement used the constant': [
+    ['const x = 1, y = []; y.push(3); x;', 'const x = 2; y'],
+    '3',
+    NONE,
+  ],
+  'a function that fills the list was only defined': [
+    ['const x = 1, y = [3]; function f() { y.push(x) }', 'const x = 2; y'],
+    '3',
+    NONE,
+  ],
+  'a module was awaited': [
+    [
+      "import y from 'timers/promises'; const x = 1; await y.setImmediate(x);",
+      'const x = 2; typeof y',
+    ],
+    'object',
+    NONE,
+  ],
   'the function has its own cell': [
     ['const x = 1;', 'const f = () => x;', 'const x = 2; f()'],
     '2',

@@ -3,7 +3,6 @@
 import { bindingOf } from '../../../kernel/older-values';
 import { originOf } from '../../../kernel/origin';
 import type { Binding } from '../../../kernel/references';
-import { withoutComments } from '../cells';
 import type { CellOutcome } from './protocol';
 
 export interface LaterChange<Cell> {
@@ -18,7 +17,7 @@ export interface LaterChange<Cell> {
  * @param above the cells above the answer's check
  * @param below the remaining cells
  */
-export function findLaterChanges<Cell extends CellOutcome & { source: string }>(
+export function findLaterChanges<Cell extends CellOutcome>(
   answer: string,
   above: Cell[],
   below: Cell[],
@@ -32,14 +31,14 @@ export function findLaterChanges<Cell extends CellOutcome & { source: string }>(
     visited.add(binding);
     const modifier = below.find(
       (cell, index) =>
-        mayModify(cell, binding) &&
+        cell.modifies?.includes(name) &&
         originOf(name, [...above, ...below.slice(0, index + 1)]) === origin,
     );
     if (modifier) changes.set(name, { cell: modifier, name, verb: 'may modify' });
-    for (const { name: read, isInFunction } of binding.reads) {
+    for (const { name: read, place } of binding.reads) {
       // A definition keeps the names of its own cell, and the values that it has already read.
       const used: Cell | undefined = originOf(read, [...above, origin]);
-      const cell = used && used !== origin && isInFunction && originOf(read, below);
+      const cell = used && used !== origin && place === 'function' && originOf(read, below);
       const code = used && bindingOf(read, used)?.repeatableCode;
       if (cell && (!code || code !== bindingOf(read, cell)?.repeatableCode)) {
         changes.set(read, { cell, name: read, verb: 'redefines' });
@@ -51,12 +50,4 @@ export function findLaterChanges<Cell extends CellOutcome & { source: string }>(
   // A second definition of the answer itself gets a note of its own.
   if (!originOf(answer, below)) visit(answer, originOf(answer, above));
   return [...changes.values()];
-}
-
-/** Matches the name at the start of an assignment, as in `a.b += 1`, or of a call such as `a.push(1)`. */
-const MODIFIED =
-  /(?<![\w$.])[\w$]+(?=(?:\.[\w$]+|\[[^[\]]*\])*(?:\s*(?:[-+*/]?=(?![=>])|\+\+|--)|\.(?:push|pop|shift|unshift|splice|sort|reverse|fill|set|add|delete|clear)\())/g;
-
-function mayModify({ source, uses }: CellOutcome & { source: string }, { name }: Binding): boolean {
-  return !!uses?.includes(name) && !!withoutComments(source).match(MODIFIED)?.includes(name);
 }

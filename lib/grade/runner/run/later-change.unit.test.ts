@@ -6,7 +6,7 @@ import { findLaterChanges } from './later-change';
 
 function cellOf(source: string) {
   const outline = outlineOf(source, compileCell(source));
-  return { ...outline, source, defined: outline.declares };
+  return { ...outline, defined: outline.declares };
 }
 
 const HELPER = 'const h = () => 1;';
