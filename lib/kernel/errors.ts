@@ -66,8 +66,19 @@ export function unknownNameIn(diagnostics: Diagnostic[]): string | undefined {
 }
 
 /** Adds where to find a deleted definition to an error about its name. */
-export function withPassedAnswer(error: CellError, name: string, file: string): CellError {
-  const advice = `If you deleted the definition of ${name} by mistake, copy it from ${file} in this notebook's directory. That file has your last answer that passed.`;
+export function withRecovery(
+  error: CellError,
+  name: string,
+  { passedAnswer, keptCopy }: { passedAnswer?: string; keptCopy?: string },
+): CellError {
+  const file = passedAnswer ?? keptCopy;
+  if (!file) return error;
+  const contents = passedAnswer
+    ? 'has your last answer that passed'
+    : 'is an earlier version of this notebook';
+  const other =
+    passedAnswer && keptCopy ? ` ${keptCopy} also has a definition, which may be newer.` : '';
+  const advice = `If you deleted the definition of ${name} by mistake, copy it from ${file} in this notebook's directory. That file ${contents}.${other}`;
   return { ...error, traceback: [...error.traceback, advice] };
 }
 

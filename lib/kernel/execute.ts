@@ -12,7 +12,7 @@ import {
   describeSyntaxError,
   STOPPED,
   unknownNameIn,
-  withPassedAnswer,
+  withRecovery,
 } from './errors';
 import { type CellRequest, History } from './history';
 import type {
@@ -214,11 +214,11 @@ export class Executor {
 
   /** Adds to an error about a missing name the file from which its definition can be copied, if there is one. */
   async #offerRecovery(error: CellError, name: string, cell: CellRequest): Promise<CellError> {
-    const { findPassedAnswer } = await import('./passed-answers');
+    const { findDeleted } = await import('./passed-answers');
     const { code = new Map<string, string>() } =
       cell.notebook ?? readSavedCells(this.#folder) ?? {};
-    const file = findPassedAnswer(name, [cell.source, ...code.values()], this.#folder);
-    return file ? withPassedAnswer(error, name, file) : error;
+    const files = findDeleted(name, [cell.source, ...code.values()], this.#folder);
+    return withRecovery(error, name, files);
   }
 
   async #runEarlierCells(cell: CellRequest, outline: Outline): Promise<CellError | undefined> {

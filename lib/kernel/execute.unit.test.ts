@@ -2,7 +2,7 @@
 // `earlier-cells.test.ts` have the cases that need a real kernel.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Directory } from '../course/test/scratch';
+import { Directory, notebookOf, textOf } from '../course/test/scratch';
 import { readSavedCells } from './saved-cells';
 import { newKernel, type Shown, TYPE_ERROR } from './test/in-process';
 
@@ -342,4 +342,25 @@ test("the saved notebook is read from the kernel's directory, with each cell's l
   process.env.JPY_SESSION_NAME = 'notebooks/a.ipynb';
   t.after(() => delete process.env.JPY_SESSION_NAME);
   assert.deepEqual([...readSavedCells(folder.path)!.code.values()], ['1;\n2;', '3;']);
+});
+
+test('the error about a removed answer names the newest copy of its notebook that has it', async (t) => {
+  const copyWith = (source: string) => textOf(notebookOf({ a: source }));
+  const folder = Directory.scratch(t).write({
+    'a.kept-1.ipynb': copyWith(WITH_ANSWER.a),
+    'a.kept-2.ipynb': copyWith(WITH_ANSWER.a),
+    'a.kept-3.ipynb': copyWith('const other = 1;'),
+    'a.kept-4.ipynb': '{ "cells": [',
+    'b.kept-5.ipynb': copyWith(WITH_ANSWER.a),
+  });
+  process.env.JPY_SESSION_NAME = 'exercises/a.ipynb';
+  t.after(() => delete process.env.JPY_SESSION_NAME);
+  t.mock.method(process, 'cwd', () => folder.path);
+  const { execute } = newKernel();
+  await execute(WITH_ANSWER.a, { cellId: 'a', codeOfCells: WITH_ANSWER });
+  const { traceback } = await execute('answer', { cellId: 'use', codeOfCells: WITHOUT_ANSWER });
+  assert.match(traceback!.at(-1)!, /copy it from a\.kept-2\.ipynb /);
+  folder.write({ 'passed-answers/1.1.ts': `${WITH_ANSWER.a}\n\n// %%\nanswer\n` });
+  const both = await execute('answer', { cellId: 'use', codeOfCells: WITHOUT_ANSWER });
+  assert.match(both.traceback!.at(-1)!, /from passed-answers.*a\.kept-2\.ipynb also has/);
 });

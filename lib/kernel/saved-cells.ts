@@ -1,5 +1,5 @@
-// Reads the code of a notebook's cells, from a request or from the notebook's file.
-import { readFileSync, statSync } from 'node:fs';
+// Reads the code of a notebook's cells, from a request, from the notebook's file or from a kept copy.
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 
 /** The code of a notebook's cells at one moment. */
@@ -35,8 +35,25 @@ export function cellsInRequest(codeOfCells: unknown, cellIds: unknown): SavedCel
  */
 export function readSavedCells(folder: string): SavedCells | undefined {
   const session = process.env.JPY_SESSION_NAME;
-  if (!session) return undefined;
-  const file = path.join(folder, path.basename(session));
+  return session ? readCells(path.join(folder, path.basename(session))) : undefined;
+}
+
+/** Returns the newest copy of this kernel's notebook that has a matching cell. A copy's name ends with its date. */
+export function findKeptCopy(
+  folder: string,
+  matches: (source: string) => boolean,
+): string | undefined {
+  const session = process.env.JPY_SESSION_NAME;
+  if (!session || !existsSync(folder)) return undefined;
+  return readdirSync(folder)
+    .filter((file) => file.startsWith(`${path.basename(session, '.ipynb')}.kept-`))
+    .sort()
+    .findLast((file) =>
+      [...(readCells(path.join(folder, file))?.code.values() ?? [])].some(matches),
+    );
+}
+
+function readCells(file: string): SavedCells | undefined {
   try {
     const savedAtMs = statSync(file).mtimeMs;
     const cells: SavedCell[] = JSON.parse(readFileSync(file, 'utf8')).cells;

@@ -57,6 +57,8 @@ export interface Shown {
   isError: boolean;
   /** The texts of the displays that would be saved with the notebook, which leaves out the progress line. */
   notices: string[];
+  /** The lines of the cell's error. */
+  traceback?: string[];
   /** The last text of the progress line. */
   progress?: string;
   /** The metadata of the cell's value. */
@@ -72,6 +74,7 @@ export function newKernel(folder: string = __dirname) {
     }
     if (type === 'error') {
       Object.assign(shown, { result: `${content.ename}: ${content.evalue}`, isError: true });
+      shown.traceback = content.traceback;
     }
     if ((type === 'display_data' || type === 'update_display_data') && content.metadata.progress) {
       shown.progress = String(content.data['text/plain']);
