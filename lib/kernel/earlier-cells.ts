@@ -84,6 +84,8 @@ export function placeOf(cellsAbove: number, preposition: '' | 'in ' = ''): strin
 
 /** The cell is identified without quoting it, because it may be a folded answer. */
 function describeFailure(error: CellError, { cellsAbove, defines }: Prerequisite): CellError {
+  // The earlier cell has no mistake in this case, and the error already says which cell to run.
+  if (error.ename === 'OutdatedName') return error;
   const which = `The earlier cell is ${placeOf(cellsAbove)}${defines ? `, and it defines \`${defines}\`` : ''}.`;
   const lead = 'This cell was not run, because it needs an earlier cell';
   const traceback =

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Directory, notebookOf, textOf } from '../course/test/scratch';
 import { readSavedCells } from './saved-cells';
-import { newKernel, type Shown, TYPE_ERROR } from './test/in-process';
+import { newKernel, type Shown, STARTS_SERVER, TYPE_ERROR } from './test/in-process';
 
 test('a cell runs after the earlier cells that it needs, and they run only once', async () => {
   const { runInNotebook } = newKernel();
@@ -363,4 +363,18 @@ test('the error about a removed answer names the newest copy of its notebook tha
   folder.write({ 'passed-answers/1.1.ts': `${WITH_ANSWER.a}\n\n// %%\nanswer\n` });
   const both = await execute('answer', { cellId: 'use', codeOfCells: WITHOUT_ANSWER });
   assert.match(both.traceback!.at(-1)!, /from passed-answers.*a\.kept-2\.ipynb also has/);
+});
+
+test("after an experiment is deleted, the error doesn't blame an earlier cell that has no mistake", async () => {
+  const { execute } = newKernel();
+  const cells = { a: `const x = [1]; ${STARTS_SERVER}`, b: 'const y = x[0];', use: 'y' };
+  await execute(cells.a, { cellId: 'a', codeOfCells: cells });
+  await execute('const x = [2];', {
+    cellId: OWN,
+    codeOfCells: { ...cells, [OWN]: 'const x = [2];' },
+  });
+  const use = () => execute('y', { cellId: 'use', codeOfCells: cells });
+  assert.match((await use()).traceback![0], /^The value of x was overwritten/);
+  await execute(cells.a, { cellId: 'a', codeOfCells: cells });
+  assert.equal((await use()).result, '1');
 });
