@@ -84,9 +84,12 @@ export function placeOf(cellsAbove: number, preposition: '' | 'in ' = ''): strin
 
 /** The cell is identified without quoting it, because it may be a folded answer. */
 function describeFailure(error: CellError, { cellsAbove, defines }: Prerequisite): CellError {
-  // The earlier cell has no mistake in this case, and the error already says which cell to run.
-  if (error.ename === 'OutdatedName') return error;
   const which = `The earlier cell is ${placeOf(cellsAbove)}${defines ? `, and it defines \`${defines}\`` : ''}.`;
+  // Such an error has its own advice, and the earlier cell may have no mistake to fix.
+  if (error.ename === 'OutdatedName') {
+    const link = `An earlier cell that this one needs depends on that name. ${which}`;
+    return { ...error, traceback: [...error.traceback, link] };
+  }
   const lead = 'This cell was not run, because it needs an earlier cell';
   const traceback =
     error.ename === STOPPED.ename

@@ -374,7 +374,10 @@ test("after an experiment is deleted, the error doesn't blame an earlier cell th
     codeOfCells: { ...cells, [OWN]: 'const x = [2];' },
   });
   const use = () => execute('y', { cellId: 'use', codeOfCells: cells });
-  assert.match((await use()).traceback![0], /^The value of x was overwritten/);
+  assert.match(
+    (await use()).traceback!.join(' '),
+    /^The value of x was overwritten.* defines `y`\.$/,
+  );
   await execute(cells.a, { cellId: 'a', codeOfCells: cells });
   assert.equal((await use()).result, '1');
 });
