@@ -22,6 +22,7 @@ import {
   selectTests,
   skipLine,
   skipReasonsIn,
+  SLOW_SOLUTIONS,
   slowestFirst,
   type Tally,
   tallyOf,
@@ -155,9 +156,9 @@ function jobs(scope: Scope, words: string[]): Job[] {
   }
   if (scope === 'unit' || scope === 'long' || words.length > 0) return tests;
 
-  // The optional lessons are a long test.
+  // The optional lessons and the slow solutions are long tests.
   const notebooks = manifest
-    .filter(({ optional }) => !optional)
+    .filter(({ optional, number }) => !optional && !SLOW_SOLUTIONS.includes(number))
     .map((entry) => ({ name: entry.solution ?? entry.file, run: () => checkNotebook(entry) }));
   const lint = {
     name: 'Style and types',

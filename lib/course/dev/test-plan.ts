@@ -10,6 +10,9 @@ export const isForRelease = (file: string): boolean => file.endsWith('.release.t
 
 export const isUnit = (file: string): boolean => file.endsWith('.unit.test.ts');
 
+/** The numbers of the exercises whose solutions take so long to run that they are a long test. */
+export const SLOW_SOLUTIONS = ['2', '4'];
+
 export interface Tally {
   passed: number;
   failed: number;
@@ -113,7 +116,6 @@ export const SLOWEST = [
   'test/optional-lessons.long',
   'test/lessons/tasks.long',
   'test/released.release',
-  'solutions/4-',
   'tasks/test/quick-answers',
   'kernel/kernel.test',
   'solutions/2-',

@@ -1,4 +1,4 @@
-// `npm test` runs each model answer when it reruns the solutions, so these are only the wrong answers.
+// Each model answer runs when the tests rerun its solution, so these are only the wrong answers.
 import { describe } from 'node:test';
 import { needsPostgres } from '../../test/needs';
 import { stopTrackingPromises } from '../../test/untracked-promises';

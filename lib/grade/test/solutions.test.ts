@@ -23,7 +23,7 @@ for (const { number, file, solution } of EXERCISES) {
   });
 }
 
-// `npm test` reruns the solutions and compares their outputs, so this is its test of the right answers.
+// Other tests rerun the solutions and compare their outputs, so this is the test of the right answers.
 test('the shipped solutions pass every question and every challenge', needs, () => {
   const cells = EXERCISES.flatMap(({ solution }) => JSON.parse(shipped(solution!)).cells);
   const checks = cells.filter(
