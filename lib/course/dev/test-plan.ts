@@ -118,7 +118,6 @@ export const SLOWEST = [
   'test/released.release',
   'tasks/test/quick-answers',
   'kernel/kernel.test',
-  'solutions/2-',
   'solutions/3-',
 ];
 
