@@ -17,6 +17,7 @@ export const RELEASES = {
   '1.1.0': '7bb4daa',
   '1.2.0': '0504450',
   '1.3.0': '6d17f02',
+  '1.4.0': '524344d',
 };
 
 const COMMITS = Object.values(RELEASES);

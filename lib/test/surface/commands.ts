@@ -64,7 +64,7 @@ export const COMMANDS: Record<string, Command> = {
   lessons: { flags: { '--check 77': 1 }, exits: { '-h': 0 } },
   site: { flags: { '--game --help': 0 }, exits: { '-h': 0, '--unknown': 1, data: 1 } },
   test: {
-    flags: { '--no-skips --unit --all --help': 0 },
+    flags: { '--no-skips --unit --long --all --help': 0 },
     exits: { '--unknown': 2, 'no-such-file': 2 },
   },
   'test:unit': { flags: { '--no-skips --help': 0 } },
