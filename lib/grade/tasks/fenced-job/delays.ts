@@ -1,8 +1,7 @@
 // Judges the delays between a client's failed calls to `acquire`.
 import { MAX_DELAY_MS } from '../../../race/core/timers';
 import { words } from '../../../show/words';
-
-const MIN_DELAY_MS = 1_000;
+import type { Operation } from './operations';
 
 /**
  * No run can tell a missing maximum from a maximum that the delay hasn't reached yet, so the
@@ -23,11 +22,15 @@ export function isGrowing(delaysMs: number[]): boolean {
 }
 
 /** Returns a message if the latest delay is too short. */
-export function findShortDelay(client: string, delaysMs: number[]): string | undefined {
+export function findShortDelay(
+  client: string,
+  delaysMs: number[],
+  operation: Operation,
+): string | undefined {
   const delayMs = delaysMs.at(-1)!;
-  if (delayMs >= MIN_DELAY_MS) return undefined;
+  if (delayMs >= operation.minDelayMs) return undefined;
   const cause = explainShortDelay(delayMs, delaysMs.at(-2) ?? 0);
-  return `${client} wasn't granted the lock, and asked again after only ${delayMs} ms instead of waiting at least a second.${cause}`;
+  return `${client} wasn't granted the lock, and asked again after only ${delayMs} ms instead of waiting at least ${operation.words.minDelay}.${cause}`;
 }
 
 /** Returns a message if the delay is still growing at the end of the longest streak. */

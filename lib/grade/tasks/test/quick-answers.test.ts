@@ -10,6 +10,7 @@ import { EXERCISES } from '../../runner/cells';
 import type { Part } from '../../test/parts';
 import { sharePostgres } from '../../test/shared-postgres';
 import { testDepositAnswers } from './answers/deposit';
+import { testFencedDepositAnswers } from './answers/fenced-deposit';
 import { testImportRowsAnswers } from './answers/import-rows';
 import { testLeaseLockAnswers } from './answers/lease-lock';
 import { testLoginAnswers } from './answers/login';
@@ -39,6 +40,7 @@ function testChecks(tables: Record<string, (part: Part) => void>): void {
 
 const SIMULATED = {
   checkImportRows: testImportRowsAnswers,
+  checkFencedDeposit: testFencedDepositAnswers,
   checkToken: testTokenAnswers,
   checkVotes: testVotesAnswers,
   checkDeposit: testDepositAnswers,
