@@ -3,13 +3,20 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { startKernel } from '../../kernel/test/kernel';
-import { lessons, tasksOf } from './cells';
+import { cellsOf, lessons, readNotebook, tasksOf } from './cells';
+
+/** These tasks use a helper from an earlier cell. */
+const EARLIER_CELLS: Record<string, string | undefined> = {
+  'ts-task-fenced-deposit': 'ts-bad-deposit',
+};
 
 for (const { file } of lessons) {
   for (const { id, stub, solved } of tasksOf(file)) {
     test(`${file}: the stub is not attempted, and the folded answer is right`, async (t) => {
       const kernel = await startKernel({ folder: resolve('notebooks') });
       t.after(kernel.close);
+      const earlier = cellsOf(readNotebook(file)).find((cell) => cell.id === EARLIER_CELLS[id]);
+      if (earlier) await kernel.runCell(earlier.id, earlier.source);
       assert.match((await kernel.runCell(id, stub)).output, /○ .*Not attempted/);
       // A wrong result has to reach the check, because a type error would name one of its own types.
       if (stub.includes('async function') && !stub.includes('): Promise<')) {

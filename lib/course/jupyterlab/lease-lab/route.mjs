@@ -1,6 +1,6 @@
 // Decides which notebook the Course panel marks as "Up next".
 
-/** @typedef {{ optional?: boolean, shortPath?: boolean, isDone: boolean, isRead: boolean }} Stop `isRead` says that the learner has reached the notebook's end, whether or not they passed its checks. */
+/** @typedef {{ kind: string, optional?: boolean, shortPath?: boolean, isDone: boolean, isRead: boolean }} Stop `isRead` says that the learner has reached the notebook's end, whether or not they passed its checks. */
 
 /**
  * Returns the first unfinished notebook of the core course or, for a learner on the two-hour path,
@@ -20,7 +20,7 @@ const isVisited = ({ isDone, isRead }) => isDone || isRead;
 
 /**
  * Returns whether the learner has skipped clearly more than they have added to the two-hour path. One
- * extra lesson, one unsolved task or one postponed exercise therefore doesn't change their route.
+ * extra lesson or one unsolved task therefore doesn't change their route.
  *
  * @param {Stop[]} behind the notebooks before the first starred lesson that they haven't visited
  */
@@ -31,5 +31,15 @@ function followsStars(behind) {
     .slice(0, lastStar + 1)
     .filter((notebook) => (notebook.shortPath ? !notebook.isDone : !isVisited(notebook)));
   const added = behind.filter((notebook) => !notebook.shortPath && isVisited(notebook));
-  return skipped.length > added.length + 1;
+  return weightOf(skipped) > weightOf(added) + 1;
+}
+
+/**
+ * An exercise counts twice, because skipping exercise 1 is all that sets the two-hour path apart
+ * until lesson 09.
+ *
+ * @param {Stop[]} notebooks
+ */
+function weightOf(notebooks) {
+  return notebooks.length + notebooks.filter(({ kind }) => kind === 'exercise').length;
 }

@@ -6,7 +6,7 @@ import { recordOldPasses } from '../lease-lab/old-passes.mjs';
 import { statusOf } from '../lease-lab/panel.mjs';
 import { keepPassedAnswers } from '../lease-lab/passed-answers.mjs';
 import { FakeLab, httpError, textOf } from './fake-lab';
-import { code, type Saved, verdict } from './fake-panel';
+import { code, markdown, type Saved, verdict } from './fake-panel';
 
 const [FILE, SOLUTION] = ['exercises/1.ipynb', 'solutions/1.ipynb'];
 const KEPT = 'exercises/passed-answers/1.5.ts';
@@ -95,6 +95,12 @@ const UNCHECKED = 'attempted: 1 answer not checked yet';
 const MISSING = "untouched: The file is missing or can't be read.";
 const CHALLENGE = 'await checkFencedJob(job)';
 const challenge = (result: string) => code('ts-challenge-a', CHALLENGE, verdict(result, CHALLENGE));
+const LESSON = { kind: 'lesson', tasks: ['checkFencedDeposit'] };
+const OPTIONAL = 'await checkToken(mine)';
+const goingFurther = (result: string) => [
+  markdown('further', '## Going further: a counter'),
+  code('optional', OPTIONAL, verdict(result, OPTIONAL)),
+];
 
 const ROWS: [cells: Saved[], row: string, entry?: object][] = [
   [[...cellsWith(STUB), challenge('failed')], 'untouched: 1 question'],
@@ -107,6 +113,8 @@ const ROWS: [cells: Saved[], row: string, entry?: object][] = [
     'attempted: 1 of 2 tasks passed',
     { kind: 'lesson', tasks: ['checkFencedJob', 'checkToken'] },
   ],
+  [goingFurther('passed'), 'untouched: 1 task, optional task passed', LESSON],
+  [goingFurther('failed'), 'untouched: 1 task', LESSON],
 ];
 for (const [cells, expected, entry] of ROWS) {
   test(`a row says "${expected}", whether or not its notebook has been read`, async (t) => {
