@@ -1,7 +1,7 @@
 """Keeps progress reports out of saved notebooks, because they appear only in a first run or a slow one.
 
 `make` always runs the course's own kernel. There the library reports its progress through the kernel's progress line
-(kernel/display.ts) instead of stderr, and that line is marked in its metadata.
+(kernel/protocol/display.ts) instead of stderr, and that line is marked in its metadata.
 """
 
 from typing import Any, TypedDict

@@ -1,9 +1,9 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { KernelMessage } from '@jupyterlab/services';
-import { codeBehind } from './code-behind';
-import type { CompiledCell } from './compile';
-import { ProgressLine } from './display';
-import type { Prerequisite } from './earlier-cells';
+import { codeBehind } from './notebook/code-behind';
+import type { CompiledCell } from './compiler/compile';
+import { ProgressLine } from './protocol/display';
+import type { Prerequisite } from './notebook/earlier-cells';
 import {
   type CellError,
   describeDiagnostics,
@@ -13,8 +13,8 @@ import {
   STOPPED,
   unknownNameIn,
   withRecovery,
-} from './errors';
-import { type CellRequest, History } from './history';
+} from './runner/errors';
+import { type CellRequest, History } from './notebook/history';
 import type {
   CellEnded,
   FromMain,
@@ -25,16 +25,20 @@ import type {
   Request,
   RunCell,
   ToMain,
-} from './messages';
-import type { DeclaredName } from './names';
-import { describeOlderValue, findOlderValues, type OlderValue } from './older-values';
-import { findOutdated } from './outdated';
-import type { Outline } from './outline';
-import { cellsInRequest, readSavedCells } from './saved-cells';
-import type { Sockets } from './sockets';
-import { stopMainThread } from './stop';
-import { CellSyntaxError } from './syntax-error';
-import type { Types } from './types';
+} from './protocol/messages';
+import type { DeclaredName } from './compiler/names';
+import {
+  describeIgnoredRedefinition,
+  findIgnoredRedefinitions,
+  type IgnoredRedefinition,
+} from './notebook/ignored-redefinitions';
+import { findOutdated } from './notebook/outdated-names';
+import type { Outline } from './compiler/outline';
+import { cellsInRequest, readSavedCells } from './notebook/saved-cells';
+import type { Sockets } from './protocol/sockets';
+import { stopMainThread } from './runner/stop';
+import { CellSyntaxError } from './compiler/syntax-error';
+import type { Types } from './compiler/types';
 
 type Expressions = KernelMessage.IExecuteReply['user_expressions'];
 
@@ -49,7 +53,7 @@ const BLOCKED =
 /** Handles Jupyter's requests to run code. It compiles and checks a cell, and the main thread runs it. */
 export class Executor {
   /** These modules are loaded while TypeScript's server starts. */
-  readonly #compiler = Promise.all([import('./compile'), import('./outline')]);
+  readonly #compiler = Promise.all([import('./compiler/compile'), import('./compiler/outline')]);
   readonly #history = new History();
   /** The code of the earlier cells that ran for the current request, by their ids. The reply lists them. */
   #ranFirst: Record<string, string> = {};
@@ -189,7 +193,9 @@ export class Executor {
     if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
     if (!isHidden)
-      this.#showNotice(this.#olderValues(cell, outline).map(describeOlderValue).join('\n\n'));
+      this.#showNotice(
+        this.#ignoredRedefinitions(cell, outline).map(describeIgnoredRedefinition).join('\n\n'),
+      );
     const code = codeBehind(cell, outline, this.#history);
     const run: RunCell = { type: 'run', title, compiled, code, isHidden };
     const { shared, defined, hasStartedServer, ...outcome } = await this.#runInMainThread(run);
@@ -214,7 +220,7 @@ export class Executor {
 
   /** Adds to an error about a missing name the file from which its definition can be copied, if there is one. */
   async #offerRecovery(error: CellError, name: string, cell: CellRequest): Promise<CellError> {
-    const { findDeleted } = await import('./passed-answers');
+    const { findDeleted } = await import('./notebook/passed-answers');
     const { code = new Map<string, string>() } =
       cell.notebook ?? readSavedCells(this.#folder) ?? {};
     const files = findDeleted(name, [cell.source, ...code.values()], this.#folder);
@@ -224,10 +230,10 @@ export class Executor {
   async #runEarlierCells(cell: CellRequest, outline: Outline): Promise<CellError | undefined> {
     if (!cell.cellId || !cell.notebook) return undefined;
     // These modules are loaded here, because only the course's JupyterLab sends the notebook.
-    const [{ planFor }, { runEarlierCells }, { describeMisplaced }] = await Promise.all([
-      import('./prerequisites'),
-      import('./earlier-cells'),
-      import('./misplaced'),
+    const [{ planFor }, { runEarlierCells }, { describeOutOfOrder }] = await Promise.all([
+      import('./notebook/prerequisites'),
+      import('./notebook/earlier-cells'),
+      import('./notebook/out-of-order'),
     ]);
     const code = new Map(cell.notebook.code).set(cell.cellId, cell.source);
     const run = async ({ cellId, source, isImportsOnly }: Prerequisite) => {
@@ -244,18 +250,18 @@ export class Executor {
       planFor(cell.cellId, code, this.#history),
       run,
       line,
-      (name) => this.#olderValues(cell, outline).some((older) => older.name === name),
+      (name) => this.#ignoredRedefinitions(cell, outline).some((each) => each.name === name),
     );
-    if (!error) this.#showNotice(describeMisplaced(cell.cellId, code, this.#history));
+    if (!error) this.#showNotice(describeOutOfOrder(cell.cellId, code, this.#history));
     return error;
   }
 
-  #olderValues({ cellId, source }: CellRequest, outline: Outline): OlderValue[] {
+  #ignoredRedefinitions({ cellId, source }: CellRequest, outline: Outline): IgnoredRedefinition[] {
     const { runs } = this.#history;
     const current = runs.filter(
       (run) => this.#history.isCurrent(run) && (!cellId || run.cellId !== cellId),
     );
-    return findOlderValues(
+    return findIgnoredRedefinitions(
       { ...outline, cellId, source, defined: outline.declares },
       runs,
       current,

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Directory, notebookOf, textOf } from '../course/test/scratch';
-import { readSavedCells } from './saved-cells';
+import { readSavedCells } from './notebook/saved-cells';
 import { newKernel, type Shown, STARTS_SERVER, TYPE_ERROR } from './test/in-process';
 
 test('a cell runs after the earlier cells that it needs, and they run only once', async () => {

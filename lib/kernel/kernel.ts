@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import { LIBRARY_ROOT } from '../root';
-import { describeError } from './errors';
+import { describeError } from './runner/errors';
 import { Executor } from './execute';
-import type { CommMessage, Header, Reply, Request, RequestType } from './messages';
-import { readConnectionFile, type SendReply, Sockets } from './sockets';
-import { Types } from './types';
+import type { CommMessage, Header, Reply, Request, RequestType } from './protocol/messages';
+import { readConnectionFile, type SendReply, Sockets } from './protocol/sockets';
+import { Types } from './compiler/types';
 
 type Handlers = {
   [Type in RequestType]: (request: Request<Type>) => Reply<Type> | Promise<Reply<Type>>;
@@ -64,7 +64,7 @@ const handlers: Handlers = {
   },
 
   async is_complete_request({ content: { code } }) {
-    const { completenessOf } = await import('./compile');
+    const { completenessOf } = await import('./compiler/compile');
     const status = completenessOf(code);
     return status === 'incomplete' ? { status, indent: '' } : { status };
   },

@@ -1,20 +1,20 @@
 // Cells run in this thread, while a second thread (kernel.ts) replies to Jupyter. execute.ts compiles
 // a cell, checks its types and runs it. Libraries use the symbols Jupyter.display, Jupyter.metadata,
-// Jupyter.progress and Jupyter.stopSignal, which are described here and in display.ts.
+// Jupyter.progress and Jupyter.stopSignal, which are described here and in protocol/display.ts.
 import { existsSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { clearInterval } from 'node:timers';
 import { Worker } from 'node:worker_threads';
-import { bundleOf, metadataOf, ProgressLine, tslab } from './display';
-import { describeError, showLinesOfCells, STOPPED, type CellError } from './errors';
-import type { FromMain, Outcome, Output, RunCell, ToMain } from './messages';
-import { OutputLimit } from './output-limit';
-import { beginCell, isQuiet } from './quiet';
-import { Cells } from './run';
-import { hasStartedServer, watchForServers } from './servers';
-import { makeTimersStoppable, type TimerOwner } from './stop';
+import { bundleOf, metadataOf, ProgressLine, tslab } from './protocol/display';
+import { describeError, showLinesOfCells, STOPPED, type CellError } from './runner/errors';
+import type { FromMain, Outcome, Output, RunCell, ToMain } from './protocol/messages';
+import { OutputLimit } from './protocol/output-limit';
+import { beginCell, isQuiet } from './runner/quiet';
+import { Cells } from './runner/run';
+import { hasStartedServer, watchForServers } from './runner/servers';
+import { makeTimersStoppable, type TimerOwner } from './runner/stop';
 
 // Jupyter starts this program as `node main.js CONNECTION_FILE`. The main thread only runs cells.
 // `kernel.ts` communicates with Jupyter in a worker thread, so it can reply while a cell is running.

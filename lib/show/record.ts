@@ -5,7 +5,7 @@ import type { Shown } from './shown';
 /**
  * Gives a result a record, and returns that result. Stacking it with other results drops the record.
  *
- * @param recordOf receives the code that produced the result, as described in `kernel/display.ts`
+ * @param recordOf receives the code that produced the result, as described in `kernel/protocol/display.ts`
  */
 export function withRecord<Result extends Shown>(
   shown: Result,

@@ -7,7 +7,7 @@ import { buildSync } from 'esbuild';
 import { difference, intersection, isMatch, pick } from 'lodash';
 import { parseSync } from 'oxc-parser';
 import * as today from '../index';
-import { Types } from '../kernel/types';
+import { Types } from '../kernel/compiler/types';
 import { manifest } from '../manifest';
 import { needsHistory, RECENT_RELEASES, unpackRelease } from './release';
 import { shipped } from './shipped';

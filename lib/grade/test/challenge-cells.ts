@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import { compileCell } from '../../kernel/compile';
-import { Cells } from '../../kernel/run';
+import { compileCell } from '../../kernel/compiler/compile';
+import { Cells } from '../../kernel/runner/run';
 import { LIBRARY_ROOT } from '../../root';
 import { isChallenge } from '../challenges';
 import type { Checked } from '../checks/verdict';

@@ -1,13 +1,13 @@
 // A kernel that runs cells in the test's process, without Jupyter or a type checker.
 import { EventEmitter } from 'node:events';
 import type { MessagePort } from 'node:worker_threads';
-import { bundleOf, metadataOf } from '../display';
-import { describeError } from '../errors';
+import { bundleOf, metadataOf } from '../protocol/display';
+import { describeError } from '../runner/errors';
 import { Executor } from '../execute';
-import type { CellEnded, Outcome, Output, Request, RunCell } from '../messages';
-import { Cells } from '../run';
-import type { Sockets } from '../sockets';
-import type { Types } from '../types';
+import type { CellEnded, Outcome, Output, Request, RunCell } from '../protocol/messages';
+import { Cells } from '../runner/run';
+import type { Sockets } from '../protocol/sockets';
+import type { Types } from '../compiler/types';
 
 /** A cell with this comment is refused as if it had a type error. */
 export const TYPE_ERROR = '// type error';

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { ManifestEntry } from '../../manifest';
 import { shipped } from '../../test/shipped';
-import { factsOf } from '../cell-facts';
-import type { Request } from '../messages';
+import { factsOf } from '../notebook/cell-facts';
+import type { Request } from '../protocol/messages';
 import type { Shown } from './in-process';
 
 export interface Kernel {

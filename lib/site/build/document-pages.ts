@@ -12,6 +12,8 @@ import releasedDocuments from './released-documents.json';
 /** The released path of each file that has moved since it got a page. */
 const RELEASED_PATHS: Record<string, string | undefined> = {
   'lib/explore/field.unit.test.ts': 'lib/sim/field.unit.test.ts',
+  'lib/kernel/protocol/output-limit.ts': 'lib/kernel/output-limit.ts',
+  'lib/kernel/runner/stop.ts': 'lib/kernel/stop.ts',
   'lib/test/imports.unit.test.ts': 'lib/course/test/imports.unit.test.ts',
   'lib/test/released-library.long.test.ts': 'lib/test/released.test.ts',
 };

@@ -2,7 +2,7 @@
 import * as browser from '../../browser';
 import { pageQuestions } from '../../grade/questions/check';
 import * as everything from '../../index';
-import { referencesOf } from '../../kernel/references';
+import { referencesOf } from '../../kernel/compiler/references';
 import type { Needs } from '../client/course';
 import {
   importedName,

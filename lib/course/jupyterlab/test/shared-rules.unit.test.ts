@@ -1,8 +1,8 @@
 // The extension can't import the kernel's code, so these tables test both copies of each shared rule.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { factsOf } from '../../../kernel/cell-facts';
-import { isAddedCell } from '../../../kernel/cell-graph';
+import { factsOf } from '../../../kernel/notebook/cell-facts';
+import { isAddedCell } from '../../../kernel/notebook/cell-graph';
 import { needsShipped, NOTEBOOKS, shipped } from '../../../test/shipped';
 import { defines } from '../lease-lab/code.mjs';
 import { withoutAddedCells } from '../lease-lab/notebooks.mjs';

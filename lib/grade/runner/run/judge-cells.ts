@@ -1,7 +1,7 @@
 import truncate from 'lodash/truncate';
 import upperFirst from 'lodash/upperFirst';
-import { wordsOf } from '../../../kernel/names';
-import { originOf } from '../../../kernel/origin';
+import { wordsOf } from '../../../kernel/compiler/names';
+import { originOf } from '../../../kernel/notebook/origin';
 import { failed, type Question, type Verdict } from '../../checks/question';
 import { quote } from '../../checks/message';
 import { placeOf } from '../cell-place';

@@ -1,8 +1,8 @@
 // A grade judges each answer after the last cell, whereas its check runs further up. This finds a cell
 // in between that may make them disagree.
-import { bindingOf } from '../../../kernel/older-values';
-import { originOf } from '../../../kernel/origin';
-import type { Binding } from '../../../kernel/references';
+import { bindingOf } from '../../../kernel/notebook/ignored-redefinitions';
+import { originOf } from '../../../kernel/notebook/origin';
+import type { Binding } from '../../../kernel/compiler/references';
 import type { CellOutcome } from './protocol';
 
 export interface LaterChange<Cell> {

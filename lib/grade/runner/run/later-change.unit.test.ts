@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { compileCell } from '../../../kernel/compile';
-import { outlineOf } from '../../../kernel/outline';
+import { compileCell } from '../../../kernel/compiler/compile';
+import { outlineOf } from '../../../kernel/compiler/outline';
 import { findLaterChanges } from './later-change';
 
 function cellOf(source: string) {

@@ -1,5 +1,5 @@
 // The messages between the grader and the process that runs a notebook.
-import type { References } from '../../../kernel/references';
+import type { References } from '../../../kernel/compiler/references';
 import type { Verdict } from '../../checks/question';
 
 /** The cells that the process has to run, and the questions that it has to judge afterwards. */

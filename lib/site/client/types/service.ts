@@ -1,5 +1,5 @@
 import ts from 'typescript-6'; // TypeScript 7 is a native program, so it can't run in a browser.
-import { adviceOnQuotes } from '../../../kernel/syntax-error';
+import { adviceOnQuotes } from '../../../kernel/compiler/syntax-error';
 import type { Answers, CellInPage, Problem, Span } from './messages';
 
 const OPTIONS: ts.CompilerOptions = {

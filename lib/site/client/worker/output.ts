@@ -1,8 +1,8 @@
 // Collects what the running cell prints and displays.
 import mapValues from 'lodash/mapValues';
 import { format, inspect } from 'node-inspect-extracted';
-import type { Output } from '../../../kernel/messages';
-import { OutputLimit } from '../../../kernel/output-limit';
+import type { Output } from '../../../kernel/protocol/messages';
+import { OutputLimit } from '../../../kernel/protocol/output-limit';
 import { type Bundle, drawOutputs } from '../draw/output';
 import type { WorkerMessage } from './messages';
 

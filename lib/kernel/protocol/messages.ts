@@ -1,9 +1,9 @@
 // The messages between the kernel and Jupyter, and between the kernel's two threads. A learner's
 // set-up doesn't install @jupyterlab/services, so only its types may be imported.
 import type { KernelMessage as Jupyter } from '@jupyterlab/services';
-import type { CompiledCell } from './compile';
+import type { CompiledCell } from '../compiler/compile';
 import type { Bundle, Display, Metadata } from './display';
-import type { CellError } from './errors';
+import type { CellError } from '../runner/errors';
 
 export type Header = Jupyter.IHeader;
 

@@ -17,16 +17,16 @@ export function isEdited({ id, source }: Cell, history: History): boolean {
 }
 
 /** Returns the cells that haven't run, have been edited, or ran with other inputs than they have now. */
-export function outdatedAmong(cells: Cell[], history: History): Set<Cell> {
-  const outdated = new Set<Cell>();
+export function cellsThatNeedToRun(cells: Cell[], history: History): Set<Cell> {
+  const needToRun = new Set<Cell>();
   for (const cell of cells) {
     if (hasStartedServer(cell, history)) continue; // It is never repeated, so its values stay.
     const hasChanged = (input: Input): boolean =>
-      !input.imported && (outdated.has(input.parent) || !hasSeen(cell, input, history));
+      !input.imported && (needToRun.has(input.parent) || !hasSeen(cell, input, history));
     const isNew = !history.latestOf(cell.id) || isEdited(cell, history);
-    if (isNew || cell.inputs.some(hasChanged)) outdated.add(cell);
+    if (isNew || cell.inputs.some(hasChanged)) needToRun.add(cell);
   }
-  return outdated;
+  return needToRun;
 }
 
 /** Returns whether a cell ran with an input's latest value. Rerunning unchanged code renews only a mutable value. */

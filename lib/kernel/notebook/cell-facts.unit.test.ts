@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { factsOf } from './cell-facts';
 import { graphOf } from './cell-graph';
-import { compileCell, completenessOf } from './compile';
-import { importOf, wordsOf } from './names';
+import { compileCell, completenessOf } from '../compiler/compile';
+import { importOf, wordsOf } from '../compiler/names';
 
 test('definitions are found in any pattern, and guessed in a half-typed cell', () => {
   for (const [source, names] of [

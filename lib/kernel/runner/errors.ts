@@ -1,9 +1,9 @@
 import { SourceMap } from 'node:module';
 import { inspect } from 'node:util';
-import type { OutdatedName } from './outdated';
-import { wordsOf } from './names';
-import type { CellSyntaxError } from './syntax-error';
-import type { Diagnostic } from './types';
+import type { OutdatedName } from '../notebook/outdated-names';
+import { wordsOf } from '../compiler/names';
+import type { CellSyntaxError } from '../compiler/syntax-error';
+import type { Diagnostic } from '../compiler/types';
 
 /** The content of an `error` message. */
 export interface CellError {

@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { describe, test, type TestContext } from 'node:test';
-import { Directory } from '../course/test/scratch';
-import { manifest } from '../manifest';
-import { needsAll, needsOfNotebook } from '../test/needs';
-import { needsShipped, shipped } from '../test/shipped';
-import { type CellOutput, startKernel, textOf } from './test/kernel';
+import { Directory } from '../../course/test/scratch';
+import { manifest } from '../../manifest';
+import { needsAll, needsOfNotebook } from '../../test/needs';
+import { needsShipped, shipped } from '../../test/shipped';
+import { type CellOutput, startKernel, textOf } from '../test/kernel';
 
 const RAN_ONE = 'The kernel first ran 1 earlier cell that this one needs.';
 

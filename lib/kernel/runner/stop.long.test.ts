@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { after, before, describe, test } from 'node:test';
-import { ENDLESS_CELLS } from './test/endless-cells';
-import { startKernel } from './test/kernel';
+import { ENDLESS_CELLS } from '../test/endless-cells';
+import { startKernel } from '../test/kernel';
 
 let kernel: Awaited<ReturnType<typeof startKernel>>;
 before(async () => (kernel = await startKernel()));
@@ -29,7 +29,7 @@ describe('the stop button ends a cell and keeps all names', () => {
 });
 
 test('a package that was loading when its cell was stopped is loaded anew', async () => {
-  const file = JSON.stringify(resolve(__dirname, '../../kernel/test/slow-package.cjs'));
+  const file = JSON.stringify(resolve(__dirname, '../../../kernel/test/slow-package.cjs'));
   await kernel.runAndStop(`await import(${file})`, 'begun');
   assert.equal((await kernel.run(`(await import(${file})).isLoaded`)).output, 'true');
 });

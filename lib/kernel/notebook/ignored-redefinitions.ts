@@ -1,35 +1,35 @@
 // Finds the definitions that a cell still depends on although their names have been redefined, and
 // explains them. The pages show the same notices as the kernel.
 import { type Defining, originOf } from './origin';
-import type { Binding, References } from './references';
+import type { Binding, References } from '../compiler/references';
 
 export interface CellRun extends Defining, References {
   cellId?: string;
   source?: string;
 }
 
-export interface OlderValue {
+export interface IgnoredRedefinition {
   name: string;
-  /** The function that keeps the older value, or the value that was computed from it. */
+  /** The function that keeps the earlier definition, or the value that was computed from it. */
   user: string;
   /** In the last case, we can't tell whether a function or a statement that reads the name has affected the value. */
   reason: 'same cell' | 'computed' | 'perhaps computed';
 }
 
 /**
- * Returns one user for each older value that a cell may reach.
+ * Returns one user for each earlier definition that a cell may still reach.
  *
  * @param cell the cell that is about to run, with all the names that it would define
  * @param earlier the runs before it, with the oldest first
  * @param current those of them whose definitions are still in the notebook
  */
-export function findOlderValues(
+export function findIgnoredRedefinitions(
   cell: CellRun,
   earlier: CellRun[],
   current: CellRun[] = earlier,
-): OlderValue[] {
+): IgnoredRedefinition[] {
   const runs = [...earlier, cell];
-  const found = new Map<string, OlderValue>();
+  const found = new Map<string, IgnoredRedefinition>();
   const visited = new Set<string>();
 
   /**
@@ -67,7 +67,7 @@ export function findOlderValues(
   return [...found.values()];
 }
 
-export function describeOlderValue({ name, user, reason }: OlderValue): string {
+export function describeIgnoredRedefinition({ name, user, reason }: IgnoredRedefinition): string {
   const fact = {
     'same cell': `\`${user}\` still uses the earlier \`${name}\`, because both are defined in the same cell.`,
     computed: `\`${user}\` was computed from the earlier \`${name}\`, and hasn't been computed again.`,

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type CellRequest, History } from './history';
-import { findOutdated } from './outdated';
-import type { Outline } from './outline';
+import { findOutdated } from './outdated-names';
+import type { Outline } from '../compiler/outline';
 
 const DEFINES: Outline = { declares: ['answer'], imports: [], uses: [], isDeferred: false };
 const USES: Outline = { ...DEFINES, declares: [], uses: ['answer'] };

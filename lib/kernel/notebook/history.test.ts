@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { after, before, test } from 'node:test';
-import { startKernel } from './test/kernel';
+import { startKernel } from '../test/kernel';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'lease-lab-test-'));
 const notebook = path.join(folder, 'a.ipynb');

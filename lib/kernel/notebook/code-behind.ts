@@ -1,7 +1,7 @@
 // Finds the code from which a cell's value is computed, so that a verdict can record what it judged.
 import type { CellRequest, History } from './history';
-import { importOf } from './names';
-import type { Outline } from './outline';
+import { importOf } from '../compiler/names';
+import type { Outline } from '../compiler/outline';
 
 /** Matches an import with a relative path that doesn't lead into the course's library. */
 const OWN_FILE = /['"](?!\.\.\/lib\b)\./;

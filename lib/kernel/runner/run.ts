@@ -1,10 +1,10 @@
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
-import type { CompiledCell } from './compile';
+import type { CompiledCell } from '../compiler/compile';
 import { addSourceMaps, STOPPED } from './errors';
 import { metaOf, Modules } from './modules';
-import { wordsOf } from './names';
+import { wordsOf } from '../compiler/names';
 import { isQuiet, resumeAs } from './quiet';
 
 /**

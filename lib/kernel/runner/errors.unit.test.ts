@@ -8,7 +8,7 @@ import {
   STOPPED,
   unknownNameIn,
 } from './errors';
-import { adviceOnQuotes, CellSyntaxError } from './syntax-error';
+import { adviceOnQuotes, CellSyntaxError } from '../compiler/syntax-error';
 
 test("a notebook that can't find ../lib is told where it has to be", () => {
   const lastLineFor = (name: string) => {

@@ -1,9 +1,9 @@
 // Describes what a cell defines and what it refers to, including types, without running it.
 import memoize from 'lodash/memoize';
 import { type Node, parseSync, type Program, type StaticImport, Visitor } from 'oxc-parser';
-import { compileCell } from './compile';
-import { boundNames, declaredNames, wordsOf } from './names';
-import { guessDeclaredNames, outlineOf } from './outline';
+import { compileCell } from '../compiler/compile';
+import { boundNames, declaredNames, wordsOf } from '../compiler/names';
+import { guessDeclaredNames, outlineOf } from '../compiler/outline';
 
 /** A value or a type that a cell declares or imports. */
 export interface Definition {

@@ -4,7 +4,7 @@ import { factsOf } from './cell-facts';
 import { type Cell, graphOf, type Input, isAddedCell, mutableInputsOf } from './cell-graph';
 import type { Plan } from './earlier-cells';
 import type { History } from './history';
-import { hasSeen, hasStartedServer, isEdited, outdatedAmong } from './staleness';
+import { hasSeen, hasStartedServer, isEdited, cellsThatNeedToRun } from './needs-to-run';
 
 /** The source of each cell of the notebook, in order, by the cell's id. */
 export type Code = Map<string, string>;
@@ -23,17 +23,17 @@ export function planFor(
   const { cells, redefined } = cellsUpTo(targetId, code, history, reclaimed);
   const target = cells.at(-1);
   if (!target) return { prerequisites: [], skipped: [], repeated: [] };
-  const outdated = outdatedAmong(cells, history);
+  const needToRun = cellsThatNeedToRun(cells, history);
   /** The cells that will run. */
   const chosen = new Set([target]);
 
   /** Returns the cells that have to run because they define one of a cell's inputs. */
   function parentsToRun(cell: Cell): Cell[] {
     const overwritten = namesIn([...chosen].filter(({ index }) => index < cell.index));
-    const isStale = (input: Input): boolean =>
-      outdated.has(input.parent) || isLost(input, history) || overwritten.has(input.name);
+    const needsParent = (input: Input): boolean =>
+      needToRun.has(input.parent) || isLost(input, history) || overwritten.has(input.name);
     return cell.inputs
-      .filter((input) => !input.imported && isStale(input))
+      .filter((input) => !input.imported && needsParent(input))
       .map(({ parent }) => parent)
       .filter((parent) => !hasStartedServer(parent, history));
   }
@@ -68,7 +68,7 @@ export function planFor(
   if (lost.length > 0) return planFor(targetId, code, history, [...reclaimed, ...lost]);
 
   const inputs = new Set([...chosen].flatMap((cell) => cell.inputs));
-  const imports = [...inputs].filter((input) => isMissingImport(input, code, history));
+  const imports = [...inputs].filter((input) => needsParentImport(input, code, history));
   const needed = new Set([...chosen, ...imports.map(({ parent }) => parent)]);
   const skipped = [...chosen].flatMap(missedChanges);
   return {
@@ -140,7 +140,7 @@ export function isAbandoned(id: string, source: string, history: History): boole
 }
 
 /** An import isn't missing if any cell has made the same one, and hasn't been edited or deleted since. */
-function isMissingImport({ name, imported }: Input, code: Code, history: History): boolean {
+function needsParentImport({ name, imported }: Input, code: Code, history: History): boolean {
   if (!imported) return false;
   const { cellId, source = '' } = history.validOriginOf(name) ?? {};
   if (cellId && code.get(cellId) !== source) return true;

@@ -5,7 +5,7 @@ import type { History } from './history';
 import { type Code, isAbandoned } from './prerequisites';
 
 /** Returns a notice about the first such definition. The cell's prerequisites must have run. */
-export function describeMisplaced(
+export function describeOutOfOrder(
   targetId: string,
   code: Code,
   history: History,

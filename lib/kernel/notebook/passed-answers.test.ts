@@ -3,9 +3,9 @@ import { test } from 'node:test';
 import {
   passedAnswerPath,
   readPassedAnswer,
-} from '../course/jupyterlab/lease-lab/passed-answers.mjs';
-import { Directory } from '../course/test/scratch';
-import { startKernel, textOf } from './test/kernel';
+} from '../../course/jupyterlab/lease-lab/passed-answers.mjs';
+import { Directory } from '../../course/test/scratch';
+import { startKernel, textOf } from '../test/kernel';
 
 const ANSWER = 'const mine = 1;';
 const CHECK = 'String(mine)';

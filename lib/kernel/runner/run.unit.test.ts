@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Directory } from '../course/test/scratch';
-import { compileCell } from './compile';
+import { Directory } from '../../course/test/scratch';
+import { compileCell } from '../compiler/compile';
 import { STOPPED } from './errors';
 import { Cells } from './run';
 

@@ -1,6 +1,6 @@
 // The kernel's only record of what has run, and of the run that gave each name its value.
 import { type Defining, originOf } from './origin';
-import type { Outline } from './outline';
+import type { Outline } from '../compiler/outline';
 import type { SavedCells } from './saved-cells';
 
 /** A request to run a cell. Times are by `Date.now()`, so that they compare with a file's. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { newKernel, type Shown, STARTS_SERVER } from './test/in-process';
+import { newKernel, type Shown, STARTS_SERVER } from '../test/in-process';
 
 const BOTH = 'const x = 1; const f = () => x;';
 const KEPT = /^`x` has been redefined. `f` still uses the earlier `x`[^\n]*$/;

@@ -1,9 +1,9 @@
 // Finds values that have outlived the text that defined them, as when a cell no longer compiles. A
 // console has no cells to edit, so there it finds only a name whose latest definition didn't compile.
 import type { CellRequest, History, Run } from './history';
-import { importOf } from './names';
+import { importOf } from '../compiler/names';
 import { originOf } from './origin';
-import type { Outline } from './outline';
+import type { Outline } from '../compiler/outline';
 import type { SavedCells } from './saved-cells';
 
 /** A name whose value no longer corresponds to the notebook's text. `describeOutdated` explains each reason. */

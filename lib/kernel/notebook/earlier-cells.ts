@@ -1,7 +1,7 @@
 // Runs the earlier cells that a cell needs, and tells the learner about it.
 import truncate from 'lodash/truncate';
-import type { ProgressLine } from './display';
-import { type CellError, STOPPED } from './errors';
+import type { ProgressLine } from '../protocol/display';
+import { type CellError, STOPPED } from '../runner/errors';
 
 /** What has to happen before a cell runs. */
 export interface Plan {
@@ -29,13 +29,13 @@ export interface Prerequisite {
  *
  * @param run runs one prerequisite without showing its outputs, and returns its error
  * @param line says what is running, and afterwards what has run and what was skipped
- * @param hasOlderValue is asked afterwards whether the cell also depends on an older definition of a name
+ * @param hasIgnoredRedefinition is asked afterwards whether the cell also depends on an older definition of a name
  */
 export async function runEarlierCells(
   { prerequisites, skipped, repeated }: Plan,
   run: (prerequisite: Prerequisite) => Promise<CellError | undefined>,
   line: ProgressLine,
-  hasOlderValue: (name: string) => boolean = () => false,
+  hasIgnoredRedefinition: (name: string) => boolean = () => false,
 ): Promise<CellError | undefined> {
   const count = prerequisites.filter(({ isImportsOnly }) => !isImportsOnly).length;
   const needed =
@@ -53,7 +53,7 @@ export async function runEarlierCells(
     ...(prerequisites.length > 0 ? [`The kernel first ran ${needed}.`] : []),
     ...(skipped.length > 0 ? [describeSkipped(skipped)] : []),
     ...repeated
-      .filter(({ name }) => !hasOlderValue(name))
+      .filter(({ name }) => !hasIgnoredRedefinition(name))
       .slice(0, 1)
       .map(describeRepeated),
   ];

@@ -47,7 +47,7 @@ export class Modules {
 
   async #run(file: string, loading: Record<string, object>): Promise<object> {
     // The compiler is loaded only when needed, because not every process that runs cells can load it.
-    const { compileModule } = await import('./compile');
+    const { compileModule } = await import('../compiler/compile');
     const { code, maps } = compileModule(readFileSync(file, 'utf8'), path.basename(file));
     addSourceMaps(file, maps);
     const exports = {};

@@ -8,7 +8,7 @@ import { on } from 'node:events';
 import { Session } from 'node:inspector';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MessagePort } from 'node:worker_threads';
-import type { FromMain, ToMain } from './messages';
+import type { FromMain, ToMain } from '../protocol/messages';
 import { isQuiet, resumeAs } from './quiet';
 
 /** Asks the main thread to stop its cell, and terminates the cell's code if there is no reply within 100 ms. */

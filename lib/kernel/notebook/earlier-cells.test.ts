@@ -1,7 +1,7 @@
 // Runs cells out of order in a real kernel. `prerequisites.unit.test.ts` covers which cells are chosen.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { startKernel, textOf } from './test/kernel';
+import { startKernel, textOf } from '../test/kernel';
 
 type Kernel = Awaited<ReturnType<typeof startKernel>>;
 type Notebook = Record<string, string>;
