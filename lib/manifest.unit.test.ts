@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { difference, uniq } from 'lodash';
-import { checksOf } from './course/jupyterlab/lease-lab/progress.mjs';
+import { checksOf } from './course/jupyterlab/lease-lab/panel/progress.mjs';
 import { manifest, NOTEBOOK_FORMAT } from './manifest';
 import { PROGRAM_NAMES } from './real/servers/programs';
 import { needsShipped, NOTEBOOKS, shipped } from './test/shipped';

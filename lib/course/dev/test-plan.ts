@@ -80,7 +80,7 @@ export function detailsIn(output: string): string {
 export const DOWNLOADING = [
   'course/hub/test/',
   'update/test/earlier-releases.release',
-  'jupyterlab/test/jupytext.release',
+  'jupyterlab/test/saving/jupytext.release',
   'jupyterlab/test/lessons.release',
   'setup/test/package.release',
   'kernel/plain-tslab.release',

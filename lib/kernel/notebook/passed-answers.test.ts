@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import {
   passedAnswerPath,
   readPassedAnswer,
-} from '../../course/jupyterlab/lease-lab/passed-answers.mjs';
+} from '../../course/jupyterlab/lease-lab/panel/passed-answers.mjs';
 import { Directory } from '../../course/test/scratch';
 import { startKernel, textOf } from '../test/kernel';
 

@@ -62,7 +62,7 @@ export function planFor(
     }
   }
 
-  // If one of these cells overwrites a value from further down, that value's users may be outdated too.
+  // If one of these cells overwrites a value from further down, that value's users may need to run too.
   const defined = namesIn([...chosen].filter((cell) => cell !== target));
   const lost = redefined.filter((name) => defined.has(name));
   if (lost.length > 0) return planFor(targetId, code, history, [...reclaimed, ...lost]);

@@ -11,6 +11,7 @@ import releasedDocuments from './released-documents.json';
 
 /** The released path of each file that has moved since it got a page. */
 const RELEASED_PATHS: Record<string, string | undefined> = {
+  'lib/course/jupyterlab/lease-lab/common/code.mjs': 'lib/course/jupyterlab/lease-lab/code.mjs',
   'lib/explore/field.unit.test.ts': 'lib/sim/field.unit.test.ts',
   'lib/kernel/protocol/output-limit.ts': 'lib/kernel/output-limit.ts',
   'lib/kernel/runner/stop.ts': 'lib/kernel/stop.ts',

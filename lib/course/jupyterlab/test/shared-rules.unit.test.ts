@@ -4,8 +4,8 @@ import { test } from 'node:test';
 import { factsOf } from '../../../kernel/notebook/cell-facts';
 import { isAddedCell } from '../../../kernel/notebook/cell-graph';
 import { needsShipped, NOTEBOOKS, shipped } from '../../../test/shipped';
-import { defines } from '../lease-lab/code.mjs';
-import { withoutAddedCells } from '../lease-lab/notebooks.mjs';
+import { defines } from '../lease-lab/common/code.mjs';
+import { withoutAddedCells } from '../lease-lab/common/notebooks.mjs';
 
 const isAddedInBoth = (id: string) => [isAddedCell(id), withoutAddedCells([{ id }]).length === 0];
 

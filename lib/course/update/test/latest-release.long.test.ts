@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { CURRENT_RELEASE, needsHistory } from '../../../test/release';
-import { checksOf, progressOf } from '../../jupyterlab/lease-lab/progress.mjs';
+import { checksOf, progressOf } from '../../jupyterlab/lease-lab/panel/progress.mjs';
 import { textOf } from '../../test/scratch';
 import { assertFullMarks, cloneReleaseWithAnswers, exercises } from './solved-release';
 
