@@ -11,7 +11,7 @@ const STRING_OR_COMMENT = /'(?:\\.|[^'\n])*'|"(?:\\.|[^"\n])*"|`[^`]*`|\/\/.*|\/
 
 const QUESTION =
   /\bcheck\(\s*['"`](\d+\.\d+)['"`]\s*,\s*(?:([\w$]+)\s*(?:[,)!]|as\b|satisfies\b))?/;
-const TASK = /\bawait\s+(?:\w+\.)?(check[A-Z]\w*)\(/;
+const TASK = /\bawait\s+(?:\w+\.)?(check[A-Z]\w*)\(\s*([\w$]+)?/;
 const PUZZLE = /\bpuzzles\.(\w+)\(/;
 const CALL = new RegExp([QUESTION, TASK, PUZZLE].map(({ source }) => source).join('|'), 'g');
 
@@ -44,9 +44,14 @@ export function isChallenge({ id, source }) {
 export function callIn(...cells) {
   for (const code of cells) {
     const call = [...withoutComments(code).matchAll(CALL)].at(-1);
-    if (call) return { name: call[1] ?? call[3] ?? call[4], argument: call[2] };
+    if (call) return { name: call[1] ?? call[3] ?? call[5], argument: call[2] };
   }
   return undefined;
+}
+
+/** Returns the variables that a cell passes to the checks of questions and tasks. @param {string} code */
+export function answersCheckedIn(code) {
+  return [...withoutComments(code).matchAll(CALL)].flatMap((call) => call[2] ?? call[4] ?? []);
 }
 
 /** Matches the list of names in an import, or in a declaration such as `const { a, b: c } =`. */

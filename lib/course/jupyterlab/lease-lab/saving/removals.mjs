@@ -1,5 +1,6 @@
 // Keeps a copy of the notebook when one of the course's cells is removed, and tells the learner.
 import { watchCells } from '../common/cell-changes.mjs';
+import { answersCheckedIn, defines } from '../common/code.mjs';
 import { openNotebook, withoutAddedCells } from '../common/notebooks.mjs';
 import { hasTextOf } from './work.mjs';
 /** @import { App, Model, Packages } from '../api.js' */
@@ -34,20 +35,19 @@ export function keepRemovedCells(app, { Notification }, model, file) {
     );
     if (lost.length === 0) return;
     const fate = after.cells.some(({ id }) => id === lost[0].id) ? 'changed' : 'removed';
+    const subject =
+      withoutAddedCells(lost).length > 0 ? "One of the course's cells" : 'A cell with an answer';
     const command = model.sharedModel.undoManager.undoing ? 'Redo' : 'Undo';
     const path = await file.keep(before, lost);
     if (areBack(lost)) return;
     const cells = [...lost, ...(notices.get(path)?.cells ?? [])];
     dismiss(path);
     // JupyterLab shows only 140 characters of a notice, so the path has to be in the link.
-    const text = `One of the course's cells was ${fate}. To get it back, choose Edit > ${command} Cell Operation now, or copy it later from this file:`;
+    const text = `${subject} was ${fate}. To get it back, choose Edit > ${command} Cell Operation now, or copy it later from this file:`;
     const actions = [{ label: path, displayType: 'link', callback: () => openNotebook(app, path) }];
     notices.set(path, { id: Notification.warning(text, { autoClose: false, actions }), cells });
   });
 }
-
-/** Matches the answer's name in `check('1.5', myOrdering)` or `checkToken(issueToken)`. */
-const CHECKED_NAME = /(?<=\bcheck\w*\((?:'[\d.]+', )?)\w+(?=\))/g;
 
 /**
  * Returns the cells that defined an answer which no cell defines any more. An answer that was merged,
@@ -56,11 +56,10 @@ const CHECKED_NAME = /(?<=\bcheck\w*\((?:'[\d.]+', )?)\w+(?=\))/g;
  * @param {Notebook} before @param {Notebook} after
  */
 function lostAnswers(before, after) {
-  const names = before.cells.flatMap(({ source }) => String(source).match(CHECKED_NAME) ?? []);
+  const names = before.cells.flatMap(({ source }) => answersCheckedIn(String(source)));
   return names.flatMap((name) => {
-    const definition = new RegExp(`\\b(const|let|var|class|function) ${name}\\b`);
     /** @param {Notebook['cells'][0] & { cell_type?: string }} cell */
-    const defines = (cell) => cell.cell_type === 'code' && definition.test(String(cell.source));
-    return after.cells.some(defines) ? [] : before.cells.filter(defines);
+    const hasAnswer = (cell) => cell.cell_type === 'code' && defines(String(cell.source), name);
+    return after.cells.some(hasAnswer) ? [] : before.cells.filter(hasAnswer);
   });
 }

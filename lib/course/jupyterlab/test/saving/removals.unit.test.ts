@@ -63,7 +63,8 @@ async function play(t: TestContext, story: string, cells = CELLS, kernelName?: s
   return { files: files.join(' | '), shown: [...notices].concat(banner).join('\n') };
 }
 
-const REMOVED = /^.* was removed.*Undo Cell Operation.* a\.kept-[\d-]+\.ipynb$/;
+const REMOVED =
+  /^One of the course's cells was removed.*Undo Cell Operation.* a\.kept-[\d-]+\.ipynb$/;
 const FAILED = /^Your latest edits aren't saved/;
 
 /** The notebook's file comes first, and then its copies. */
@@ -104,18 +105,20 @@ for (const [story, files, shown = /^$/] of ENDINGS) {
   });
 }
 
+const ANSWER_REMOVED =
+  /^A cell with an answer was removed.*Undo Cell Operation.* a\.kept-[\d-]+\.ipynb$/;
 const ANSWER = code(NEW, 'const mine = 1;');
 const CHECK = code('b', "await check('1.5', mine)");
 for (const [name, cells, shown] of [
-  ['an answer that was pasted from a copy', [ANSWER, CHECK], REMOVED],
+  ['an answer that was pasted from a copy', [ANSWER, CHECK], ANSWER_REMOVED],
   [
     'a task that was pasted from a copy',
-    [code(NEW, 'function f() {} checkToken(f)'), CHECK],
-    REMOVED,
+    [code(NEW, 'function f() {} await checkToken(f)'), CHECK],
+    ANSWER_REMOVED,
   ],
   ["an experiment with an answer's name", [ANSWER, code('a', 'const mine = 2;'), CHECK], /^$/],
 ] as const) {
-  test(`removing ${name} ${shown === REMOVED ? 'makes a' : 'makes no'} copy`, async (t) =>
+  test(`removing ${name} ${shown === ANSWER_REMOVED ? 'makes a' : 'makes no'} copy`, async (t) =>
     assert.match((await play(t, 'remove', [...cells])).shown, shown));
 }
 
