@@ -60,12 +60,13 @@ let started = 0;
 /** Starts a pod as a process, which `SIGSTOP` freezes. */
 async function startPodProcess(db: Database, settings: PodSettings): Promise<Pod> {
   // Our own server doesn't use TLS, and loading a company's certificates would double the start-up time.
-  const certificates = db.server && { NODE_EXTRA_CA_CERTS: '' };
+  // Another server's clients may need any of the learner's variables.
+  const variables = db.server ? { NODE_EXTRA_CA_CERTS: '' } : process.env;
   const server = await startServer({
     name: `pod ${++started}`,
     command: [process.execPath, join(__dirname, 'pod-main.js')],
     ready: settings.freezeAt ? lineOf('frozen', 'done') : lineOf('started'),
-    env: { ...certificates, DATABASE_URL: db.url, POD: JSON.stringify(settings) },
+    env: { ...variables, DATABASE_URL: db.url, POD: JSON.stringify(settings) },
   });
   let isEnded = false;
 

@@ -7,6 +7,7 @@ import type { Database, Queries } from './database';
 import { requireProgram } from './programs';
 import { isClosedToPostgres } from './postgres-user';
 import { freePort, startServer, type Server } from './server';
+import { overridingVariables } from './variables';
 
 /**
  * PostgreSQL refuses to run as root, so root runs this script again as the user `nobody`. The server
@@ -47,7 +48,8 @@ export async function startPostgres(name = 'PostgreSQL'): Promise<Database> {
     // SIGKILL would leave the server's shared memory behind.
     endWith: 'QUIT',
   });
-  const db = openDatabase(`postgres://course:${password}@127.0.0.1:${port}/postgres`, server);
+  const url = overridingVariables(`postgres://course:${password}@127.0.0.1:${port}/postgres`);
+  const db = openDatabase(url, server);
   const end = () => server.end().then(db.end);
   return { ...db, end };
 }

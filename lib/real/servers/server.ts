@@ -4,6 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
+import { inheritedVariables } from './variables';
 
 /** How to start a program. */
 export interface ServerOptions {
@@ -13,7 +14,7 @@ export interface ServerOptions {
   command: string[];
   /** The line that the program prints when it is ready, or a probe to repeat until it succeeds. */
   ready: RegExp | (() => Promise<boolean>);
-  env?: Record<string, string>;
+  env?: NodeJS.ProcessEnv;
   /** The signal that ends the program. Use `QUIT` if it has to clean up. The default is `KILL`. */
   endWith?: 'KILL' | 'QUIT';
 }
@@ -65,7 +66,7 @@ export async function startServer(options: ServerOptions): Promise<Server> {
   const child = spawn('sh', ['-c', RUN_WITH_WATCHDOG, endWith, ...command], {
     // The watchdog needs its own process group, so that it survives a signal to this one.
     detached: true,
-    env: { ...process.env, ...env },
+    env: { ...inheritedVariables(), ...env },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
   const server = new Server(name, child);
