@@ -31,31 +31,40 @@ export function findIgnoredRedefinitions(
   const runs = [...earlier, cell];
   const found = new Map<string, IgnoredRedefinition>();
   const visited = new Set<string>();
+  const latestOf = (name: string): CellRun | undefined => originOf(name, [...current, cell]);
 
   /**
    * @param seen the runs that had happened when the name was read
    * @param computed the value for which it was read, unless the cell itself reads it
+   * @param holder the nearest name on the way here that hasn't been redefined itself
    */
-  function visit(name: string, run: CellRun, seen: CellRun[], computed?: string): void {
+  function visit(
+    name: string,
+    run: CellRun,
+    seen: CellRun[],
+    computed?: string,
+    holder = name,
+  ): void {
     const binding = bindingOf(name, run);
     const key = `${name} ${runs.indexOf(run)} ${seen.length}`;
     if (!binding || visited.has(key)) return;
     visited.add(key);
     const user = binding.isDeferred ? computed : (computed ?? name);
     const scope = binding.isDeferred ? seen : runs.slice(0, runs.indexOf(run) + 1);
+    const blamed = latestOf(name) === run ? name : holder;
     for (const { name: read, place } of binding.reads) {
       const used = originOf(read, [...scope, run]);
       if (!used) continue;
-      visit(read, used, scope, user);
-      const latest = originOf(read, [...current, cell]);
+      visit(read, used, scope, user, blamed);
+      const latest = latestOf(read);
       if (!latest || runs.indexOf(latest) <= runs.indexOf(used) || isSame(read, used, latest))
         continue;
-      if (place === 'declaration') {
-        found.set(read, { name: read, user: name, reason: 'computed' });
-      } else if (place === 'function' && used === run) {
-        found.set(read, { name: read, user: name, reason: 'same cell' });
+      if (place === 'declaration' || (place === 'function' && used === run)) {
+        const isKept =
+          place === 'function' && (blamed === name || originOf(blamed, earlier) === run);
+        found.set(read, { name: read, user: blamed, reason: isKept ? 'same cell' : 'computed' });
       } else if (!found.has(read)) {
-        found.set(read, { name: read, user: user ?? name, reason: 'perhaps computed' });
+        found.set(read, { name: read, user: user ?? blamed, reason: 'perhaps computed' });
       }
     }
   }

@@ -22,6 +22,26 @@ const CASES: Record<string, [cells: string[], result: string, notice: RegExp]> =
     '0',
     KEPT,
   ],
+  'a value still holds a function that has been copied': [
+    [`${BOTH} const y = { g: f };`, 'const x = 2;', 'const f = () => x;', 'y.g()'],
+    '1',
+    /^`x` has been redefined. `y` still uses the earlier `x`[^\n]*$/,
+  ],
+  'a value in another cell holds that function': [
+    [BOTH, 'const y = { g: f };', 'const x = 2;', 'const f = () => x;', 'y.g()'],
+    '1',
+    COMPUTED,
+  ],
+  'a value still holds a list that has been copied': [
+    ['const x = 1, z = [x], y = { z };', 'const x = 2, z = [x];', 'y.z'],
+    '1',
+    /^(?![^]*`z` was computed)[^]*`y` was computed from the earlier `x`/,
+  ],
+  'a variable is copied unchanged': [
+    ['let x = 1; const f = () => x++; f();', 'let x = 1; f() > 1'],
+    'true',
+    KEPT,
+  ],
   'a value was computed earlier': [
     ['const x = 1;', 'const y = x;', 'const x = 2;', 'y'],
     '1',
