@@ -58,6 +58,7 @@ export function compileCell(source: string): CompiledCell {
     // Without a semicolon, a next line that begins with a bracket would continue that call.
     'ExpressionStatement:exit': endStatement,
     'BlockStatement:exit': ({ body }) => body.forEach(endStatement),
+    'SwitchCase:exit': ({ consequent }) => consequent.forEach(endStatement),
     ForInStatement: reportEachRound,
     // `$resume` throws in a stopped cell, so the cell can't continue after an `await` or in a `catch`.
     AwaitExpression: (awaited) => wrap('$resume()', awaited),

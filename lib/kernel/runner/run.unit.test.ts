@@ -27,6 +27,7 @@ test('an assignment without a semicolon ends at its line', async () => {
   for (const lines of [
     'n++ // One\n[1].forEach(() => n++)',
     '{ const m = n++\n(() => n++)() }',
+    'switch (n) { case 0: const m = n++\n[1].forEach(() => n++) }',
     'if (n) n--\nelse do n++\nwhile (n < 2)',
   ]) {
     const cell = compileCell(`let n = 0\n${lines}\nn`);
