@@ -133,4 +133,15 @@ export function testReading(site: Site): void {
     await contents.locator(`.bookmark a[href="notebooks/02-a-lease.html#${last}"]`).waitFor();
     assert.equal(await contents.getByText('✓ read').count(), 1);
   });
+
+  test('a lesson has been read once the reader follows the link that ends its core', async () => {
+    const page = await site.open('notebooks/03-the-paused-holder.html');
+    const link = page.getByText('The rest of this lesson is optional').getByRole('link');
+    await link.evaluate((node) => node.scrollIntoView({ block: 'end' }));
+    await link.click();
+    await page.waitForURL(/04-fencing-tokens/);
+    await page.goto(site.url('index.html'));
+    const row = page.locator('[data-notebook$=paused-holder]');
+    await row.getByText('✓ read').waitFor({ timeout: 20_000 });
+  });
 }

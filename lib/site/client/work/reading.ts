@@ -13,7 +13,7 @@ export const bookmark = (): Partial<Bookmark> => store.get<Bookmark>('bookmark')
 /** Returns whether the reader has reached the end of a notebook's page. */
 export const hasRead = (notebook: string): boolean => Boolean(store.get(`read:${notebook}`));
 
-/** Moves the bookmark as the reader scrolls, and marks the page as read when its end is visible. */
+/** Moves the bookmark as the reader scrolls, and marks the page as read when its end, or that of its core, is visible. */
 export function trackReading(notebook: string): void {
   const headings = findAll('main h2[id]');
   const setBookmark = () => {
@@ -27,7 +27,11 @@ export function trackReading(notebook: string): void {
   setBookmark();
   addEventListener('scroll', setBookmark, { passive: true });
 
-  new IntersectionObserver((entries) => {
+  const observer = new IntersectionObserver((entries) => {
     if (entries.some((each) => each.isIntersecting)) store.set(`read:${notebook}`, {});
-  }).observe(find('body > nav'));
+  });
+  const parts = findAll('main > p:not(.aside), main > h2');
+  const further = parts.findIndex(({ id }) => id.startsWith('going-further'));
+  const closing = (further < 0 ? parts : parts.slice(0, further)).slice(-1);
+  for (const end of [...closing, find('body > nav')]) observer.observe(end);
 }

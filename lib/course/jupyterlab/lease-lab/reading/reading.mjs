@@ -155,16 +155,22 @@ function showAnchor(panel, anchor) {
   });
 }
 
-/** Returns whether the screen has reached the end of a notebook, or the start of "Going further". @param {Panel} panel */
+/** Returns whether the screen has reached a notebook's last paragraph, or the last one before "Going further". @param {Panel} panel */
 function showsEnd(panel) {
   const { node, widgets } = panel.content;
   const view = viewOf(panel);
-  const further = [...node.querySelectorAll('.jp-RenderedMarkdown > h2')]
-    .find(({ textContent }) => textContent?.startsWith('Going further'))
-    ?.getBoundingClientRect();
-  if (further && further.bottom > view.top && further.top < view.bottom) return true;
+  /** @param {Element | null | undefined} part */
+  const isOnScreen = (part) => {
+    const box = part?.getBoundingClientRect();
+    return box !== undefined && box.height > 0 && box.bottom > view.top && box.top < view.bottom;
+  };
+  const parts = [...node.querySelectorAll('.jp-RenderedMarkdown > *')];
+  const further = parts.findIndex(
+    ({ tagName, textContent }) => tagName === 'H2' && textContent?.startsWith('Going further'),
+  );
+  if (further > 0 && [parts[further - 1], parts[further]].some(isOnScreen)) return true;
   const last = withoutAddedCells(widgets.map(({ model }) => model)).at(-1) ?? widgets.at(-1)?.model;
   const text = widgets.find(({ model }) => model === last)?.node;
   const end = text?.querySelector('.jp-RenderedMarkdown > :last-child')?.getBoundingClientRect();
-  return end !== undefined && end.height > 0 && end.bottom < view.bottom;
+  return end !== undefined && end.height > 0 && end.top < view.bottom;
 }

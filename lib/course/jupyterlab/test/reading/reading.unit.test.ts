@@ -76,12 +76,14 @@ for (const [name, ids, scrollTop, selected] of [
 }
 
 for (const [heading, pixels] of [
-  ['Going further', 500],
-  ['Another heading', 1_500],
+  ['Going further', 400],
+  ['Another heading', 1_000],
 ] as const) {
   test(`a lesson with "${heading}" has been read at ${pixels} pixels, and stays so`, async (t) => {
     const { node, box, scrollTo } = await open(t, [...'abcd', OWN], { read: ['b'] });
-    node.querySelectorAll = () => [{ textContent: heading, ...box(1_000, 30) }];
+    // The heading begins a cell, and the paragraph before it is in the previous cell.
+    const parts = [box(900, 60), { tagName: 'H2', textContent: heading, ...box(1_050, 30) }];
+    node.querySelectorAll = () => parts;
     assert.deepEqual((await scrollTo(pixels - 200)).read, ['b']);
     for (const each of [pixels, 0]) assert.deepEqual((await scrollTo(each)).read, ['b', 'a']);
   });
