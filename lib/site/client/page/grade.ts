@@ -3,7 +3,6 @@ import { type Grade, RESULT_SYMBOLS } from '../../../grade/score';
 import type { Exercise } from '../course';
 import { element, find, loadCourse, root } from '../site';
 import { store } from '../work/browser-store';
-import { laterChangeOf } from '../work/fingerprint';
 import { gradeOf, sourcesOf } from '../work/marks';
 import { showProgress } from './cell';
 import { checkAnswers } from './check-answers';
@@ -16,13 +15,14 @@ export async function showGrade(section: HTMLElement): Promise<void> {
   const { exercises } = await loadCourse();
   const exercise = exercises.find(({ number }) => number === section.dataset.exercise);
   if (!exercise) return;
+  const { describeForGrade } = await import('../work/later-changes');
   const button = find('button', section) as HTMLButtonElement;
   const note = find('.note', section);
 
   let shown = '';
   store.watch(() => {
     const grade = gradeOf(store, exercise);
-    const notes = describeLaterChanges(exercise);
+    const notes = describeForGrade(exercise.cells, sourcesOf(store, exercise));
     if (JSON.stringify([grade, notes]) === shown) return;
     shown = JSON.stringify([grade, notes]);
     find('.points', section).replaceChildren(
@@ -44,16 +44,6 @@ export async function showGrade(section: HTMLElement): Promise<void> {
     button.disabled = false;
   };
   if ('checksAtOnce' in section.dataset) button.click();
-}
-
-function describeLaterChanges(exercise: Exercise): string[] {
-  const sources = sourcesOf(store, exercise);
-  return exercise.cells.flatMap(({ question }, index) => {
-    const change = question && laterChangeOf(index, sources);
-    if (!change) return [];
-    const [start] = sources[change.index].trim().split('\n');
-    return `The grade for ${question} may differ from the result of its check, because a later cell redefines or may modify ${change.name}. That cell begins with “${start}”.`;
-  });
 }
 
 function drawGrade({ name, cells }: Exercise, grade: Grade): HTMLElement[] {

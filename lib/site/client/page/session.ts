@@ -1,6 +1,6 @@
 import { gradedSource } from '../course';
 import { store } from '../work/browser-store';
-import { dependenciesOf, fingerprintOf, laterChangeOf } from '../work/fingerprint';
+import { dependenciesOf, fingerprintOf } from '../work/fingerprint';
 import { savedVerdict, saveMark } from '../work/marks';
 import { TaskMark } from '../work/task-marks';
 import type { Progress } from '../worker/messages';
@@ -122,7 +122,15 @@ export class Session {
       const verdict = savedVerdict(store, cell.question, this.fingerprintOf(cell));
       const needsOne = !cell.isShown || (cell.isOutdated && !cell.followsTyping);
       if (verdict && needsOne) cell.showSavedVerdict(verdict);
-      const change = laterChangeOf(cell.index, this.gradedSources);
+    }
+    void this.showLaterChanges();
+  }
+
+  private async showLaterChanges(): Promise<void> {
+    const { laterChangesIn } = await import('../work/later-changes');
+    const changeAfter = laterChangesIn(this.gradedSources);
+    for (const cell of this.cells.filter(({ question }) => question)) {
+      const change = changeAfter(cell.index);
       cell.part('overridden').hidden = !change;
       if (change) cell.describeLaterChange(this.cells[change.index], change.name);
     }

@@ -29,19 +29,6 @@ export function dependenciesOf(check: number, sources: string[]): number[] {
   return sources.flatMap((source, index) => (relevant.has(source) ? index : []));
 }
 
-/** Returns the last cell below a check that declares or may change a name that the answer uses, with that name. */
-export function laterChangeOf(
-  check: number,
-  sources: string[],
-): { index: number; name: string } | undefined {
-  const above = dependenciesOf(check, sources.slice(0, check + 1));
-  const used = above.flatMap((index) => namesIn(sources[index]).read);
-  return dependenciesOf(check, sources)
-    .filter((index) => index > check)
-    .flatMap((index) => namesIn(sources[index]).written.map((name) => ({ index, name })))
-    .findLast(({ name }) => used.includes(name));
-}
-
 const typescript = parser.configure({ dialect: 'ts' });
 const SCOPE = /^(Block|ClassBody|ArrowFunction|ForStatement|(Type)?ParamList)$/;
 const FUNCTION = /^(ClassBody|ArrowFunction|Function(Declaration|Expression))$/;
