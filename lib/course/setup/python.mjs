@@ -6,9 +6,10 @@ import { delimiter } from 'node:path';
 /** A Python that was compiled without the system's libraries lacks these, and JupyterLab needs them. */
 const LAB_MODULES = ['ssl', 'sqlite3'];
 
-/** This prints the version, and then the name of each module that it could import. */
+/** This prints the version, the program's real path, and then the name of each module that it could import. */
 const PROBE = [
   'import sys; print(sys.version.split()[0])',
+  'import os; print(os.path.realpath(sys.executable))',
   "import venv, ensurepip; print('venv')",
   ...LAB_MODULES.map((name) => `import ${name}; print('${name}')`),
 ].join('\n');
@@ -29,10 +30,12 @@ export function findPython(...preferred) {
     if (!version) continue;
     const isTooOld = compareVersions(version, '3.10') < 0;
     const missing = ['venv', ...LAB_MODULES].find((name) => !stdout.split('\n').includes(name));
-    if (!isTooOld && !missing) return { program, version };
+    // A Python that has been moved, as uv's are, can't create a .venv through a symbolic link.
+    const path = /^\/.+/m.exec(stdout)?.[0] ?? program;
+    if (!isTooOld && !missing) return { program: path, version };
     const found = `${program} is Python ${version}, which ${isTooOld ? 'is too old' : `lacks the module ${missing}`}`;
     problem ??= found;
-    if (!isTooOld && missing !== 'venv') withoutLab ??= { program, problem: found };
+    if (!isTooOld && missing !== 'venv') withoutLab ??= { program: path, problem: found };
   }
   return withoutLab ?? { problem: problem ?? 'there is no Python on the PATH' };
 }
