@@ -1,6 +1,6 @@
-// Cells run in this thread, while a second thread (kernel.ts) replies to Jupyter. execute.ts compiles
-// a cell, checks its types and runs it. Libraries use the symbols Jupyter.display, Jupyter.metadata,
-// Jupyter.progress and Jupyter.stopSignal, which are described here and in protocol/display.ts.
+// Cells run in this thread, while a second thread (kernel.ts) replies to Jupyter through protocol/.
+// execute.ts asks notebook/ what a cell needs, and passes it to compiler/ and runner/. Libraries use
+// the symbols Jupyter.display, .metadata, .progress and .stopSignal (see also protocol/display.ts).
 import { existsSync, rmSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { Writable } from 'node:stream';
