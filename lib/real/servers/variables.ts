@@ -3,7 +3,7 @@
 
 /**
  * PostgreSQL, etcd, kube-apiserver, libfaketime and ZooKeeper's Java read their settings from these
- * variables, and programs in Go also read those for gRPC and proxies. Redis reads none.
+ * variables, and programs in Go also read those for gRPC and proxies. Redis reads none of them.
  */
 const FOR_SERVERS =
   /^(PG|ETCD_|KUBE|(LIB)?FAKETIME|GRPC_|(JDK_JAVA|_JAVA|JAVA_TOOL)_OPTIONS$|(HTTPS?|ALL)_PROXY$)/i;
