@@ -37,6 +37,25 @@ test("a merge by line has both sides' changes and the course's mode, even above 
   }
 });
 
+const QUOTES = '> A quotation\n< An input\nA conflict begins with <<<<<<< HEAD.\n';
+const UNCONTESTED: [name: string, base?: string, mine?: string, theirs?: string, kept?: string][] =
+  [
+    ['a file that the course has added', undefined, undefined, 'new', 'new'],
+    ['a binary file that only the learner has changed', '\0old', '\0mine', '\0old', '\0mine'],
+    ['text that only resembles conflict marks', 'old', QUOTES, 'old', QUOTES],
+  ];
+for (const [name, ...texts] of UNCONTESTED) {
+  test(`${name} causes no conflict`, () => {
+    const [base, mine, theirs, kept] = texts.map((text) => (text ? file(text) : undefined));
+    assert.deepEqual(mergeFile('a.md', base, mine, theirs), { file: kept });
+  });
+}
+
+test('a file that the learner has deleted stays deleted, with a note', () => {
+  const merged = mergeFile('a.ts', file('old'), undefined, file('new'));
+  assert.deepEqual(merged, { notes: ['you deleted it, and it stays deleted.'] });
+});
+
 test("an empty file isn't taken for a missing one", () => {
   assertSetAside('a.ts', undefined, file(''), file('new'));
 });
@@ -79,6 +98,26 @@ for (const [name, marks] of Object.entries({
   });
 }
 
+test('both sides of conflict marks are kept, because the learner may have written both', () => {
+  const marks = `<<<<<<< HEAD\n${ANSWER}=======\n    "second attempt"\n>>>>>>> laptop\n`;
+  const mine = file(saved({ a: 'answer' }).content.toString().replace(ANSWER, marks));
+  const merged = mergeFile('a.ipynb', saved({ a: 'stub' }), mine, saved({ a: 'stub' }));
+  assert.match(merged.file!.content.toString(), /second attempt[^]*"answer"/);
+  assert.match(merged.notes!.join('\n'), /marks are resolved.*\n.*Both are kept/);
+});
+
+test("conflict marks that are quoted in a cell stay in the cell's text", () => {
+  const sources = { a: '// <<<<<<< HEAD', b: '// ||||||| base' };
+  const line = `    "${sources.b}"\n`;
+  const marks = `<<<<<<< HEAD\n${line}=======\n${STUB}>>>>>>> main\n`;
+  const mine = file(saved(sources).content.toString().replace(line, marks));
+  const { cells } = parseNotebookOrThrow(
+    mergeFile('a.ipynb', saved({}), mine, saved({})).file!.content,
+  );
+  const code = cells.filter((cell) => cell.cell_type === 'code').map(sourceOf);
+  assert.deepEqual(code, Object.values(sources));
+});
+
 test('a data file, or an edited or damaged notebook, is never taken for the shipped one', () => {
   const metadata = { lease_lab: { checksum: checksumOf(notebookOf({ a: 'stub' })) } };
   const files = Object.entries({
@@ -106,4 +145,21 @@ test('every version of a file that is changed twice or deleted is backed up and 
       ['first', 'second'],
     );
   }
+});
+
+test('the learner is told why a notebook was set aside, and where its copy is', (t) => {
+  const root = process.cwd();
+  t.after(() => process.chdir(root));
+  const course = Directory.scratch(t).write({ 'a.ipynb': 'mine' });
+  process.chdir(course.path);
+  const printed: string[] = [];
+  t.mock.method(console, 'log', (line: string) => printed.push(line));
+  applyChanges([
+    { path: 'a.ipynb', file: file('new'), setAside: file('mine'), notes: ['it is damaged.'] },
+    { path: 'added.ts', file: file('new') },
+  ]);
+  const [copy] = course.keptIn('.');
+  assert.match(copy, /^a\.kept-[\d-]+\.ipynb$/);
+  assert.equal(course.read(copy), 'mine');
+  assert.deepEqual(printed, ['a.ipynb: it is damaged.', `  Yours is kept as ${copy}.`]);
 });

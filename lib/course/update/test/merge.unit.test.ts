@@ -37,6 +37,15 @@ const cases: [
   ['both made the same change', { a: 'a' }, { a: 'A' }, { a: 'A' }, 'A', 0],
   ['the learner moved a cell', { a: 'a', b: 'b' }, { b: 'b', a: 'a' }, { a: 'A', b: 'b' }, 'bA', 0],
   ['the course moved a cell', { a: 'a', b: 'b' }, { a: 'A', b: 'b' }, { b: 'b', a: 'a' }, 'bA', 0],
+  [
+    'the learner moved a cell, and the course replaced another',
+    { a: 'a', b: 'b', c: 'c' },
+    { b: 'b', a: 'a', c: 'c' },
+    { a: 'a', b: 'b', t: 't' },
+    'bta',
+    0,
+  ],
+  ['a copy of the stub is above the answer', { a: 'a' }, { x: 'a', a: 'A' }, { a: 's' }, 'aA', 1],
   ['each side deleted a cell', { a: 'a', b: 'b' }, { a: 'a' }, { b: 'b' }, '', 0],
   ['the course dropped an answer', { a: 'a' }, { a: 'A' }, {}, 'A', 1],
   ['an answer with a new id follows its changed stub', { a: 'a' }, { x: 'A' }, { a: 's' }, 'sA', 1],
@@ -61,7 +70,19 @@ const cases: [
 for (const [name, base, mine, theirs, expected, count] of cases) {
   test(`merge: ${name}`, () => {
     const { notebook, notes } = merge(base, mine, theirs);
-    assert.deepEqual([code(notebook).join(''), notes.length], [expected, count]);
+    assert.deepEqual(
+      [code(parseNotebook(textOf(notebook))).join(''), notes.length],
+      [expected, count],
+    );
+  });
+}
+
+for (const id of ['a', '', 7, undefined]) {
+  test(`cells that share the id ${JSON.stringify(id)} are all kept, and get valid ids`, () => {
+    const cells = ['one', 'two', 'two'].map((source) => ({ cell_type: 'code', id, source }));
+    const { notebook } = mergeNotebook(notebookOf({}), { cells }, notebookOf({}));
+    assert.deepEqual(code(notebook), ['one', 'two', 'two']);
+    for (const cell of notebook.cells) assert.match(cell.id, /^\w+$/);
   });
 }
 
@@ -207,5 +228,20 @@ test("a conflict in the lock file also brings the course's package.json", () => 
   assert.deepEqual(
     [json.path, json.file, json.setAside],
     ['package.json', file('base'), file('mine')],
+  );
+});
+
+test("a conflict in another file leaves the learner's package.json as it is", () => {
+  const side = (json: string, other: string) =>
+    new Map(Object.entries({ 'package.json': file(json), 'a.ipynb': file(other) }));
+  const mine = side('mine', 'mine');
+  const changes = mergeCourse(
+    side('base', 'base'),
+    (path: string) => mine.get(path),
+    side('base', 'new'),
+  );
+  assert.deepEqual(
+    changes.map(({ path }: { path: string }) => path),
+    ['a.ipynb'],
   );
 });

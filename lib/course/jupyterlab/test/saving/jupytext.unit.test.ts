@@ -39,3 +39,13 @@ for (const [name, change, isForeign, hash = 'oldold'] of CASES) {
     assert.equal(JSON.parse(file!.text).cells[0].source, isForeign ? 'new' : 'old');
   });
 }
+
+test("a notebook isn't saved if the read of its text file fails, because that file may have an edit", async () => {
+  const server = serverWith({ ...PAIR, md: 'new' });
+  const get = (path: string, form: any) =>
+    form.type === 'notebook' ? Promise.reject(httpError(503)) : server.get(path, form);
+  const contents: any = { get, save: async () => {} };
+  const disk = diskFor(contents, { contentsModel: { hash: 'old' } } as any);
+  const write = new GuardedFile(disk, () => 'a.ipynb', 'old').write({ cells: [] });
+  await assert.rejects(write, { response: { status: 503 } });
+});

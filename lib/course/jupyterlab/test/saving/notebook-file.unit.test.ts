@@ -91,6 +91,16 @@ test('text that was typed before the notebook had an owner is saved', async () =
   assert.deepEqual(server.files, { [PATH]: textOf('early') });
 });
 
+test('a tab counts as unsaved until the copy of a removed cell has been written', async () => {
+  const { screen, file } = open();
+  const before = { cells: [{ source: 'removed' }] };
+  const copy = file.keep(before, before.cells);
+  file.update();
+  assert.equal(screen.state, 'edited');
+  await Promise.all([copy, file.autosave()]);
+  assert.equal(screen.state, 'saved');
+});
+
 test('retries on a full disk leave only one copy, which is filled once there is room', async (t) => {
   const { server, screen, file } = open('mine');
   server.edit(PATH, 'theirs');

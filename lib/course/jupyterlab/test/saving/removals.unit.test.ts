@@ -13,9 +13,12 @@ async function play(t: TestContext, story: string, cells = CELLS, kernelName?: s
   const lab = new FakeLab(t, ownFiles);
   const notices = new Set<string>();
   Object.assign(lab.packages.Notification, {
-    warning(text: string, { actions }: any) {
+    warning(text: string, { actions, autoClose }: any) {
+      assert.equal(autoClose, false);
       assert.ok(text.length <= 140, 'JupyterLab would cut the notice short.');
       assert.ok(actions[0].label in lab.contents.files);
+      actions[0].callback();
+      assert.deepEqual(lab.executed.pop(), ['docmanager:open', { path: actions[0].label }]);
       const notice = `${text} ${actions[0].label}`;
       notices.add(notice);
       return notice;
@@ -29,8 +32,11 @@ async function play(t: TestContext, story: string, cells = CELLS, kernelName?: s
     type: () => panel.type('a', 'Amine'),
     'type below': () => panel.type('b', 'Bmine'),
     remove: () => panel.splice(0, 1),
+    'remove two': () => panel.splice(0, 2),
     'remove own': () => panel.splice(2, 1),
     restore: () => panel.splice(0, 0, CELLS[0]),
+    'restore the second': () => panel.splice(0, 0, CELLS[1]),
+    'paste at the end': () => panel.splice(2, 0, code(NEW, 'A')),
     paste: () => panel.splice(1, 0, code(NEW, 'A')),
     move: () => panel.splice(0, 2, CELLS[1], CELLS[0]),
     'undo the move': () => {
@@ -76,10 +82,15 @@ const ENDINGS: [story: string, files: string, shown?: RegExp][] = [
   ['remove, restore', 'A B own | A B own'],
   ['remove, wait, restore', 'A B own | A B own'],
   ['remove, wait, paste', 'B A own | A B own'],
+  ['remove, wait, paste at the end', 'B own A | A B own'],
   ['remove, wait, remove', 'own | A B own', REMOVED],
+  ['remove two, wait, restore', 'A own | A B own', REMOVED],
+  ['remove, wait, remove, wait, restore the second', 'B own | A B own', REMOVED],
+  ['remove, restore, wait, type below, remove two', 'own | A B own | A Bmine own', REMOVED],
   ['remove, type below, remove', 'own | A B own | Bmine own', /removed.*\n.*removed/],
   ['remove, wait, delete the copy, remove', 'own | A B own', REMOVED],
   ['remove, wait, edit the copy, remove', 'own | own | A B own', /removed/],
+  ['foreign edit, focus, wait, remove', ' | theirs', REMOVED],
   ['foreign edit, type, remove', 'theirs | Amine B own | B own', /removed.*\n.*Which version/],
 
   ['autosave off, type, remove', 'A B own | Amine B own', REMOVED],
@@ -114,6 +125,11 @@ for (const [name, cells, shown] of [
   [
     'a task that was pasted from a copy',
     [code(NEW, 'function f() {} await checkToken(f)'), CHECK],
+    ANSWER_REMOVED,
+  ],
+  [
+    'an answer that a note quotes',
+    [ANSWER, markdown(OWN, `${ANSWER.source} Why?`), CHECK],
     ANSWER_REMOVED,
   ],
   ["an experiment with an answer's name", [ANSWER, code('a', 'const mine = 2;'), CHECK], /^$/],

@@ -4,7 +4,7 @@ import { test, type TestContext } from 'node:test';
 import { bannerText } from '../../lease-lab/saving/banner.mjs';
 import type { Status } from '../../lease-lab/saving/saving-ports';
 import { ownFiles } from '../../lease-lab/saving/saving.mjs';
-import { isNotebook, workIn } from '../../lease-lab/saving/work.mjs';
+import { isNotebook, typedIn, workIn } from '../../lease-lab/saving/work.mjs';
 import { FakeLab, httpError, textOf } from '../fake-lab';
 import { code, element } from '../fake-panel';
 
@@ -47,9 +47,11 @@ for (const [status, autosaves, text, address = 'http://127.0.0.1:8890/lab'] of B
 /** Opens a notebook whose cell has the text `old`, and performs the steps of a story. */
 async function play(t: TestContext, story: string) {
   const lab = new FakeLab(t, ownFiles);
+  const { contents } = lab;
+  lab.prepare = ({ context }) =>
+    (context.restoreCheckpoint = async () => (contents.files[PATH] = textOf([code('a', 'first')])));
   const panel = await lab.open(PATH, [code('a', 'old')]);
   const { context, node } = panel;
-  const { contents } = lab;
   const click = (label: RegExp) =>
     node.firstChild.children.findLast((each: any) => label.test(each.textContent)).onclick();
   const steps: Record<string, () => unknown> = {
@@ -85,6 +87,7 @@ async function play(t: TestContext, story: string) {
     'wait 35 s': () => lab.pass(35_000),
     truncate: () => (contents.files[PATH] = '{\n "cells": [\n  {\n  }'),
     'failed merge': () => (contents.files[PATH] = '{\n<<<<<<< HEAD\n}\n'),
+    'plain text': () => (contents.files[PATH] = 'My notes'),
     repair: () => t.mock.restoreAll(),
     'use the file': () => click(/^Load the version on disk/),
     'use the tab': () => click(/^Keep this tab/),
@@ -115,7 +118,8 @@ const ENDINGS: [story: string, tab: string, files: string, banner?: RegExp][] = 
   ['autosave off, type, blur, wait', 'mine*', 'old'],
   ['delete the file, type, wait', 'mine', 'mine'],
   ['type, revert', 'old', 'old mine'],
-  ['type, wait, checkpoint', 'mine', 'mine mine'],
+  ['type, wait, revert', 'mine', 'mine'],
+  ['type, wait, checkpoint', 'mine', 'first mine'],
 
   ['foreign edit, focus', 'theirs', 'theirs'],
   ['foreign edit, switch tabs', 'theirs', 'theirs'],
@@ -131,6 +135,7 @@ const ENDINGS: [story: string, tab: string, files: string, banner?: RegExp][] = 
   [`${CONFLICT}, use the file`, 'theirs', 'theirs mine'],
   [`${CONFLICT}, retype, use the file`, 'theirs', 'theirs later'],
   [`${CONFLICT}, use the tab`, 'mine', 'mine mine theirs'],
+  [`${CONFLICT}, delete the file, use the tab`, 'mine', 'mine mine'],
   [`${CONFLICT}, writes fail, use the tab`, 'mine*', 'theirs mine', /Which version/],
   [`${CONFLICT}, writes fail, retype, use the file`, 'later*', 'theirs mine', /No space/],
 
@@ -143,6 +148,7 @@ const ENDINGS: [story: string, tab: string, files: string, banner?: RegExp][] = 
   ['a write takes 40 s, type, wait, retype, wait 35 s, wait long', 'later', 'later'],
   ['writes fail, type, wait, truncate, repair, wait', 'mine', 'mine'],
   ['writes fail, type, wait, failed merge, repair, wait', 'mine*', 'damaged mine', /Which version/],
+  ['writes fail, type, wait, plain text, repair, wait', 'mine*', 'damaged mine', /Which version/],
   ['truncate, type, wait', 'mine*', 'damaged mine', /Which version/],
 
   ['type, discard, wait', 'closed', 'old'],
@@ -168,6 +174,8 @@ for (const [story, tab, files, banner = /^$/] of ENDINGS) {
 }
 
 const NOTICES: Record<string, RegExp> = {
+  'type, switch tabs': /^$/,
+  'type, wait, revert': /^$/,
   'writes fail, type, wait': /^$/,
   'writes fail, type, switch tabs, wait long': /^a\.ipynb isn't being saved.*$/,
   'foreign edit, type, switch tabs': /^a\.ipynb isn't being saved/,
@@ -184,6 +192,31 @@ test("a reload can't be undone", async (t) => {
   const { panel } = await play(t, 'foreign edit, focus');
   assert.deepEqual(panel.context.model.sharedModel.undoManager.undoStack, []);
 });
+
+test('a removal can still be undone after a return to an unchanged file', async (t) => {
+  const { panel } = await play(t, 'focus');
+  assert.deepEqual(panel.context.model.sharedModel.undoManager.undoStack, ['an earlier step']);
+});
+
+test("saving one notebook doesn't remove another notebook's banner", async (t) => {
+  const { lab, panel } = await play(t, CONFLICT);
+  (await lab.open('b.ipynb', [code('a', 'old')])).type('a', 'other');
+  await lab.pass(1_000);
+  assert.match(lab.contents.files['b.ipynb'], /other/);
+  assert.match(panel.node.firstChild.firstChild.textContent, /Which version/);
+});
+
+for (const [path, isGuarded] of Object.entries({ 'v1.2/a.ipynb': true, a: true, 'a.md': false })) {
+  test(`a notebook at ${path} ${isGuarded ? 'saves a conflict to a copy' : 'is left to JupyterLab'}`, async (t) => {
+    const lab = new FakeLab(t, ownFiles);
+    const panel = await lab.open(path, [code('a', 'old')]);
+    const [mine, theirs] = ['mine', 'theirs'].map((source) => textOf([code('a', source)]));
+    lab.contents.files[path] = theirs;
+    panel.type('a', 'mine');
+    await lab.pass(1_000);
+    assert.deepEqual(Object.values(lab.contents.files), isGuarded ? [theirs, mine] : [theirs]);
+  });
+}
 
 test('a tab that is discarded while its save reads the file writes nothing', async (t) => {
   const { lab, panel } = await play(t, 'type');
@@ -243,6 +276,11 @@ test("a conflict's banner isn't redrawn, and its copy is named by the local time
   assert.equal(panel.node.firstChild, banner);
 });
 
+test('a write is recognised after the server has split its text into lines', () => {
+  const stored = JSON.stringify({ cells: [{ source: ['a\n', 'b'] }] });
+  assert.equal(typedIn(stored), typedIn({ cells: [{ source: 'a\nb' }] }));
+});
+
 const CHART = { 'application/vnd.vegalite.v5+json': {} };
 for (const [before, after, isWork] of [
   [{}, { collapsed: true, scrolled: true, trusted: true, jupyter: {} }, false],
@@ -250,6 +288,8 @@ for (const [before, after, isWork] of [
   [{ a: 1, b: 2 }, { b: 2, a: 1 }, false],
   [CHART, { 'image/png': '', ...CHART }, false],
   [{}, { 'image/png': '' }, true],
+  [CHART, { 'text/plain': '', ...CHART }, true],
+  [{ execution_count: 1 }, { execution_count: null }, true],
   [{ outputs: [] }, { outputs: [{}] }, true],
   [{ metadata: {} }, { metadata: { lease_lab: {} } }, true],
 ] as const) {
