@@ -250,7 +250,7 @@ export class Executor {
       planFor(cell.cellId, code, this.#history),
       run,
       line,
-      (name) => this.#ignoredRedefinitions(cell, outline).some((each) => each.name === name),
+      () => this.#ignoredRedefinitions(cell, outline).length > 0,
     );
     if (!error) this.#showNotice(describeOutOfOrder(cell.cellId, code, this.#history));
     return error;

@@ -29,13 +29,14 @@ export interface Prerequisite {
  *
  * @param run runs one prerequisite without showing its outputs, and returns its error
  * @param line says what is running, and afterwards what has run and what was skipped
- * @param hasIgnoredRedefinition is asked afterwards whether the cell also depends on an older definition of a name
+ * @param hasIgnoredRedefinition is asked afterwards whether the cell still depends on an earlier definition,
+ *   in which case we can't say that it uses the last one
  */
 export async function runEarlierCells(
   { prerequisites, skipped, repeated }: Plan,
   run: (prerequisite: Prerequisite) => Promise<CellError | undefined>,
   line: ProgressLine,
-  hasIgnoredRedefinition: (name: string) => boolean = () => false,
+  hasIgnoredRedefinition: () => boolean = () => false,
 ): Promise<CellError | undefined> {
   const count = prerequisites.filter(({ isImportsOnly }) => !isImportsOnly).length;
   const needed =
@@ -52,10 +53,7 @@ export async function runEarlierCells(
   const notice = [
     ...(prerequisites.length > 0 ? [`The kernel first ran ${needed}.`] : []),
     ...(skipped.length > 0 ? [describeSkipped(skipped)] : []),
-    ...repeated
-      .filter(({ name }) => !hasIgnoredRedefinition(name))
-      .slice(0, 1)
-      .map(describeRepeated),
+    ...(repeated.length > 0 && !hasIgnoredRedefinition() ? [describeRepeated(repeated[0])] : []),
   ];
   if (notice.length > 0) line.show(notice.join('\n'));
   return undefined;
