@@ -48,6 +48,7 @@ describe('the game in JupyterLab', needsBrowser, () => {
   test("a finished account game fits a window of 900 px beside JupyterLab's bars", async () => {
     await lab.open('notebooks/03-the-paused-holder.ipynb');
     assert.deepEqual(await lab.runAndSave(), []);
+    await lab.scrollTo('ts-play-the-scheduler');
     const game = lab.page.frameLocator('iframe[data-game]:visible');
     await lab.page.locator('iframe[data-game]:visible').scrollIntoViewIfNeeded();
     await game.locator('#A').click();
