@@ -181,7 +181,7 @@ function macWith(t: TestContext, pythons: Record<string, string>, command = 'tru
   const real = course.run('sh', '-c', 'command -v python3').trim();
   for (const [name, description] of Object.entries(pythons)) {
     const [version, missing = 'nothing'] = description.split(' without ');
-    const pretend = `import sys; sys.version = '${version}'; sys.modules['${missing}'] = None`;
+    const pretend = `import sys; sys.version = '${version}'; sys.executable = '$0'; sys.modules['${missing}'] = None`;
     course.write({
       [`bin/${name}`]: `#!/bin/sh\n[ "$1" = -c ] || exit 1\nPATH='${course.env.PATH}' exec ${real} -c "${pretend}\n$2"`,
     });
@@ -207,7 +207,7 @@ test('if python3 is too old, the set-up and doctor find a versioned Python', (t)
     'python3.13': '3.13.2',
     'python3.13-config': '3.13.0',
   });
-  assert.match(setUp, /This failed: python3\.13 -m venv/); // The stand-in can't create a .venv.
+  assert.match(setUp, /This failed: .*\/python3\.13 -m venv/); // The stand-in can't create a .venv.
   assert.match(doctor, /^ok +Python +3\.13\.2$/m);
 });
 
@@ -223,9 +223,9 @@ for (const module of ['sqlite3', 'ssl']) {
     const python3 = `3.12.1 without ${module}`;
     const refusal = new RegExp(`python3 is Python 3.12.1, which lacks the module ${module}`);
     for (const said of Object.values(macWith(t, { python3 }, 'start'))) assert.match(said, refusal);
-    assert.match(macWith(t, { python3 }, 'grade').setUp, /This failed: python3 -m venv/);
+    assert.match(macWith(t, { python3 }, 'grade').setUp, /This failed: .*\/python3 -m venv/);
     const withAnother = macWith(t, { python3, 'python3.13': '3.13.2' }, 'start');
-    assert.match(withAnother.setUp, /This failed: python3\.13 -m venv/);
+    assert.match(withAnother.setUp, /This failed: .*\/python3\.13 -m venv/);
   });
 }
 
