@@ -205,13 +205,15 @@ export function testHandsOnInFull(site: Site): void {
       code('answer', 'const myOrdering = build();'),
       code('check', "await check('1.5', myOrdering)"),
       code('later', "const a = 'B';\nbuild()"),
+      code('last', "const myOrdering = 'B';"),
     ];
     const page = await openFixture(site, cells, 'exercise');
     await run(cellOf(page, 'later'));
     assert.match(await cellOf(page, 'later').innerText(), /build still uses the earlier a,/);
+    const notice = cellOf(page, 'check').locator('[data-part=overridden]:visible');
     assert.match(
-      await cellOf(page, 'check').innerText(),
-      /“const a = 'B';” redefines or may modify a,/,
+      await notice.innerText(),
+      /“const myOrdering = 'B';” redefines or may modify myOrdering,/,
     );
   });
 
