@@ -67,8 +67,8 @@ export const COMMANDS: Record<string, Command> = {
     flags: { '--no-skips --unit --long --all --help': 0 },
     exits: { '--unknown': 2, 'no-such-file': 2 },
   },
-  'test:unit': { flags: { '--no-skips --help': 0 } },
-  'test:all': { flags: { '--no-skips --help': 0 } },
+  'test:unit': { flags: { '--no-skips --long --help': 0 } },
+  'test:all': { flags: { '--no-skips --long --help': 0 } },
   lint: { flags: { '--format --help': 0 } },
   format: { exits: { '-h': 0 } },
   bench: {
