@@ -19,6 +19,10 @@ describe('a restart that ends the login', needsBrowser, () => {
       learner.until(`the banner says ${text}`, () => banner.getByText(text).isVisible());
     const metadata = { kernelspec: { name: 'tslab', display_name: 'TypeScript' } };
     course.write({ 'a.ipynb': textOf({ ...notebookOf({ mine: '' }), metadata }) });
+    // If the server stops while JupyterLab is still opening the address's directory, a dialog appears.
+    await lab.page
+      .locator('.jp-DirListing-item', { hasText: 'monday.csv' })
+      .waitFor({ state: 'attached' });
     await lab.open('a.ipynb');
     await lab.interruptServer(async () => {
       await lab.type('mine', '// unsaved');
