@@ -19,6 +19,7 @@ export const RELEASES = {
   '1.3.0': '6d17f02',
   '1.4.0': '524344d',
   '1.5.0': 'b00ef77',
+  '1.6.0': 'f0a22ba',
 };
 
 const COMMITS = Object.values(RELEASES);
