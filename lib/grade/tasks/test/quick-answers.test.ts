@@ -9,6 +9,7 @@ import * as onPages from '../../browser';
 import { EXERCISES } from '../../runner/cells';
 import type { Part } from '../../test/parts';
 import { sharePostgres } from '../../test/shared-postgres';
+import { testBonusAnswers } from './answers/bonus';
 import { testDepositAnswers } from './answers/marked-deposit';
 import { testFencedDepositAnswers } from './answers/fenced-deposit';
 import { testImportRowsAnswers } from './answers/import-rows';
@@ -45,6 +46,7 @@ const SIMULATED = {
   checkToken: testTokenAnswers,
   checkVotes: testVotesAnswers,
   checkDeposit: testDepositAnswers,
+  checkBonus: testBonusAnswers,
   checkRetryDelay: testRetryDelayAnswers,
   checkLogin: testLoginAnswers,
   checkReport: testReportAnswers,

@@ -1,0 +1,39 @@
+// Tests what lesson 13's check draws and hints. Its table of answers tests the verdicts.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { stopTrackingPromises } from '../../../test/untracked-promises';
+import { checkBonus, drawBonus } from '../bonus/check';
+import { type Bonus, locked, RIGHT, WRONG } from './answers/bonus';
+import { drawnRows, firstHint } from './drawn-rows';
+
+stopTrackingPromises();
+
+const wrong = (name: string) => WRONG[name][0] as Bonus;
+
+const FAILURES: [name: string, faults: number, hint: RegExp][] = [
+  ['retrying the whole job', 0, /^A job must not repeat a batch/],
+  ['saving the progress after the batch', 1, /^A job must not repeat a batch/],
+  ['saving the progress before the batch', 1, /^A job must not skip a batch/],
+  ['crediting all accounts at once', 0, /only one account/],
+  ['keeping the lock', 0, /must release the lock/],
+];
+for (const [name, faults, hint] of FAILURES) {
+  test(`${name} is drawn with ${faults} faults, and gets a hint about its rule`, async () => {
+    const checked = await checkBonus(wrong(name));
+    assert.equal(drawnRows(checked).filter((row) => /pauses|crashes/.test(row)).length, faults);
+    assert.match(firstHint(checked), hint);
+  });
+}
+
+const DRAWINGS: [name: string, Bonus, RegExp][] = [
+  ['the unsafe job', wrong('retrying the whole job'), /200, 200 and 150[^]*pauses[^]*rejected/],
+  ['a repaired job', RIGHT['a counter'], /150, 150 and 150[^]*bob: 50.*\n.*pauses/],
+  ['a job with one write', locked((db, token) => db.add(token, { ann: 50 })), /200, 100 and 100/],
+  ['a job without requests', async () => true, /100, 100 and 100/],
+  ['a job that throws', () => Promise.reject(new Error('no')), /threw `Error: no`/],
+];
+for (const [name, answer, expected] of DRAWINGS) {
+  test(`drawBonus shows what ${name} does`, async () => {
+    assert.match((await drawBonus(answer)).text, expected);
+  });
+}
