@@ -4,6 +4,7 @@ import path from 'node:path';
 import { describe, test } from 'node:test';
 import GithubSlugger, { slug } from 'github-slugger';
 import partition from 'lodash/partition';
+import sumBy from 'lodash/sumBy';
 import { marked, type Token } from 'marked';
 import { manifest } from '../manifest';
 import { needsShipped, NOTEBOOKS, shipped, SHIPPED_IDS } from './shipped';
@@ -60,6 +61,15 @@ describe('the lessons and the manuals', needsShipped(), () => {
         return { file, title: /^# (.*)/.exec(markdownOf(file))![1], shortPath };
       }),
     );
+  });
+
+  test("the contents state the two-hour path's total times", () => {
+    const starred = manifest.filter(({ shortPath }) => shortPath);
+    const stated = /\((\d+) minutes\)\. .* add (\d+) minutes/.exec(readFileSync(CONTENTS, 'utf8'))!;
+    assert.deepEqual(stated.slice(1).map(Number), [
+      sumBy(starred, 'minutes'),
+      sumBy(starred, 'taskMinutes'),
+    ]);
   });
 
   for (const [name, route] of [

@@ -73,7 +73,9 @@ function add(parent, tag, properties) {
 
 /** @param {HTMLElement} node @param {Entry[]} course @param {(entry: Entry) => unknown} open @returns {Row[]} */
 function addRows(node, course, open) {
-  add(node, 'p', { textContent: 'If you have about two hours, read the lessons marked ★.' });
+  add(node, 'p', {
+    textContent: 'If you have about two and a half hours, read the lessons marked ★.',
+  });
   const core = course.filter(({ optional }) => !optional);
   const others = course.filter(({ optional }) => optional);
   return [...core, ...others].map((entry) => {
