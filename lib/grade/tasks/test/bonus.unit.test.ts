@@ -15,6 +15,8 @@ const FAILURES: [name: string, faults: number, hint: RegExp][] = [
   ['saving the progress after the batch', 1, /^A job must not repeat a batch/],
   ['saving the progress before the batch', 1, /^A job must not skip a batch/],
   ['crediting all accounts at once', 0, /only one account/],
+  ['retrying with a rejected token', 1, /^A job must finish/],
+  ['an invented token', 0, /without an error/],
   ['keeping the lock', 0, /must release the lock/],
 ];
 for (const [name, faults, hint] of FAILURES) {
@@ -24,6 +26,11 @@ for (const [name, faults, hint] of FAILURES) {
     assert.match(firstHint(checked), hint);
   });
 }
+
+test('the drawing of an endless retry shows the loop', async () => {
+  const rows = drawnRows(await checkBonus(wrong('retrying with a rejected token')));
+  for (const row of rows.slice(-3)) assert.match(row, /A read\(1, 'may'\) → null/);
+});
 
 const DRAWINGS: [name: string, Bonus, RegExp][] = [
   ['the unsafe job', wrong('retrying the whole job'), /200, 200 and 150[^]*pauses[^]*rejected/],

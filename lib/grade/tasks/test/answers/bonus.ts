@@ -17,7 +17,7 @@ export const locked =
     }
   };
 
-export const counter: Body = async (db, token, { id, accounts }) => {
+const counter: Body = async (db, token, { id, accounts }) => {
   const done = await db.read(token, id);
   if (done === null) return false;
   for (const account of accounts.slice(done)) {
@@ -152,7 +152,7 @@ export const WRONG: Record<string, Wrong<Bonus>> = {
         await new Promise((resolve) => setTimeout(resolve, 60_000));
       return true;
     },
-    /waits for a worker that has crashed/,
+    /kept retrying/,
     'slow',
   ],
   'giving up after three takeovers': [
@@ -169,7 +169,7 @@ export const WRONG: Record<string, Wrong<Bonus>> = {
     locked((db, token) => db.add(token, { last: 'ann' as never })),
     /needs a number for each row/,
   ],
-  'an invented token': [locked((db, _, job) => counter(db, 99, job)), /99 isn't a token/],
+  'an invented token': [locked((db, _, job) => counter(db, 99, job)), /A's token, but it is 99/],
   'returning nothing': [
     locked(async (...args) => void (await counter(...args))),
     /must return true or false/,
@@ -188,16 +188,16 @@ export const WRONG: Record<string, Wrong<Bonus>> = {
   ],
   'mistaking 0 for a rejection': [
     replacing((db) => ({ read: async (...args) => (await db.read(...args)) || null })),
-    /still hadn't finished.*mistakes 0 for `null`/,
+    /kept retrying/,
   ],
   'retrying with a rejected token': [
     locked(async (...args) => {
       while (!(await counter(...args)));
       return true;
     }),
-    /still hadn't finished.*reuses a rejected token/,
+    /kept retrying/,
   ],
-  'always returning false': [async () => false, /kept returning `false`/],
+  'always returning false': [async () => false, /kept retrying/],
 };
 
 export function testBonusAnswers(part: Part): void {
