@@ -75,6 +75,19 @@ for (const killed of ['the kernel', 'Jupyter']) {
   });
 }
 
+test('a shutdown ends a frozen child, and spares a detached one', async (t) => {
+  const kernel = await startKernel();
+  const { output } = await kernel.run(`import { spawn } from 'node:child_process';
+    const children = [false, true].map((detached) => spawn('sleep', ['600'], { detached, stdio: 'ignore' }));
+    children[0].kill('SIGSTOP');
+    console.log(JSON.stringify(children.map(({ pid }) => pid)));`);
+  const pids: number[] = JSON.parse(output);
+  t.after(() => pids.filter(isRunning).forEach((pid) => process.kill(pid, 'SIGKILL')));
+  await kernel.close();
+  await until(() => !isRunning(pids[0]));
+  assert.ok(isRunning(pids[1]));
+});
+
 test("Jupyter's own tests of a kernel pass", () => {
   const file = resolve(__dirname, '../../kernel/test/patient_protocol.py');
   const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });

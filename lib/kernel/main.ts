@@ -8,6 +8,7 @@ import { StringDecoder } from 'node:string_decoder';
 import { clearInterval } from 'node:timers';
 import { Worker } from 'node:worker_threads';
 import { bundleOf, metadataOf, ProgressLine, tslab } from './protocol/display';
+import { killChildrenOnExit } from './runner/children';
 import { describeError, showLinesOfCells, STOPPED } from './runner/errors';
 import type { CellError, FromMain, Outcome, Output, RunCell, ToMain } from './protocol/messages';
 import { OutputLimit } from './protocol/output-limit';
@@ -158,5 +159,6 @@ if (existsSync(crashReport)) {
   kernel.prependOnceListener('message', () => console.error(why));
 }
 
+killChildrenOnExit();
 showLinesOfCells();
 makeTimersStoppable(() => cell);
