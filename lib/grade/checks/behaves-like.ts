@@ -113,6 +113,8 @@ function* sequences(Reference: unknown, { start, calls, maxCalls }: CallSequence
     for (const lines of longer) {
       const [expected] = runSequence(Reference, lines, [CLOCK_STARTS_MS[0]]);
       if (expected.some((result) => result instanceof Thrown)) continue;
+      // A final call without a result can't reveal a difference, and most sequences have this length.
+      if (length === maxCalls && expected.at(-1) === undefined) continue;
       longest.push(lines);
       yield { lines, expected };
     }

@@ -36,10 +36,12 @@ export function withNoteOnInvisible(verdict: Verdict, sql: string): Verdict {
 }
 
 /**
- * Creates a check for an answer in SQL, which calls `judge` with the statement and a new shop
- * database.
+ * Creates a check for an answer in SQL, which calls `judge` with the statement, a new shop
+ * database and the statement's text.
  */
-export function anSqlStatement(judge: (statement: Statement, shop: Shop) => Promise<Verdict>) {
+export function anSqlStatement(
+  judge: (statement: Statement, shop: Shop, sql: string) => Promise<Verdict>,
+) {
   return async (answer: unknown): Promise<Verdict> => {
     const sql = typeof answer === 'string' ? asItLooks(answer) : answer;
     if (typeof sql !== 'string' || sql.trim() === '') {
@@ -49,7 +51,7 @@ export function anSqlStatement(judge: (statement: Statement, shop: Shop) => Prom
     }
     const verdict = await withPostgres(async (postgres) => {
       const shop = await createShop(postgres);
-      return judge((...values) => run(shop, sql, values), shop).finally(shop.end);
+      return judge((...values) => run(shop, sql, values), shop, sql).finally(shop.end);
     });
     return withNoteOnInvisible(verdict, sql);
   };
@@ -58,7 +60,7 @@ export function anSqlStatement(judge: (statement: Statement, shop: Shop) => Prom
 async function run(shop: Shop, sql: string, values: unknown[]): Promise<Row[]> {
   if (values.length > 0 && !sql.includes('$1')) {
     throw new UnreadableAnswer(
-      "Your statement doesn't use `$1`. The check passes different values for that parameter, so use `$1` instead of a fixed number.",
+      "Your statement doesn't use `$1`. The check passes your token in that parameter, and tries several tokens.",
     );
   }
   try {

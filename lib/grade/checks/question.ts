@@ -13,7 +13,7 @@ export interface Question {
    */
   hints: string[];
   /** Returns the verdict on an answer. It may throw an `UnreadableAnswer` or a `SetupError`. */
-  check(answer: unknown): Verdict | Promise<Verdict>;
+  check(answer: unknown): HintedVerdict | Promise<HintedVerdict>;
 }
 
 /** What a check concluded about an answer. */
@@ -27,6 +27,9 @@ export interface Verdict {
   /** A picture or table of the run that the message describes. */
   shows?: Shown;
 }
+
+/** A verdict with a hint about its own failure, which precedes the question's hints. */
+export type HintedVerdict = Verdict & { hint?: string };
 
 /** Returns the verdict for a right answer. */
 export const passed = (message: string, shows?: Shown): Verdict => ({
@@ -66,7 +69,7 @@ export function notAttempted(): any {
 }
 
 /** Returns the verdict that `check` shows and that a grade counts. It rejects only with a `SetupError`. */
-export function judge(question: Pick<Question, 'check'>, answer: unknown): Promise<Verdict> {
+export function judge(question: Pick<Question, 'check'>, answer: unknown): Promise<HintedVerdict> {
   return oneAtATime(async () => {
     const callsBefore = callCount;
     const verdict = await verdictOf(question, answer);
@@ -83,7 +86,10 @@ export function judge(question: Pick<Question, 'check'>, answer: unknown): Promi
   });
 }
 
-async function verdictOf(question: Pick<Question, 'check'>, answer: unknown): Promise<Verdict> {
+async function verdictOf(
+  question: Pick<Question, 'check'>,
+  answer: unknown,
+): Promise<HintedVerdict> {
   try {
     return blanksIn(answer) ?? (await question.check(answer));
   } catch (error) {

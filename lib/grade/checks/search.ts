@@ -19,8 +19,7 @@ import { words } from '../../show/words';
 import { drawFailedRun, type PreparedRun } from './failed-run';
 import { IgnoredCalls } from './ignored-calls';
 import { oneLine, quote } from './message';
-import { failed, passed, UnreadableAnswer } from './question';
-import type { HintedVerdict } from './verdict';
+import { failed, type HintedVerdict, passed, UnreadableAnswer } from './question';
 
 /** Returns the verdict's message if something is wrong with the run. */
 type Rule<Shared> = (

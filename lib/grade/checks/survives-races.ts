@@ -25,6 +25,8 @@ export interface Race<Resource extends object> {
   resource(clock: RaceClock): Resource;
   clients: Record<string, Client>;
   faults?: RaceFaults;
+  /** Lowers the limit, so that a question with many races stays within a grade's time limit. */
+  maxOrderings?: number;
   /** Returns a message if the run ended in a wrong state, and otherwise `undefined`. */
   describeViolation(resource: Resource, returned: Returned): string | undefined;
 }
@@ -68,7 +70,7 @@ export function survivesRaces<Resource extends object>(
 }
 
 function scenarioOf<Resource extends object>(
-  { setting, resource, clients, faults, describeViolation }: Race<Resource>,
+  { setting, resource, clients, faults, maxOrderings, describeViolation }: Race<Resource>,
   answer: unknown,
 ): Scenario<{ storage: RaceResource<object, Resource> }> {
   let latest: Resource & { misuse?: string };
@@ -80,7 +82,7 @@ function scenarioOf<Resource extends object>(
     losesNothing: Object.keys(clients).filter((name) => clients[name].losesNothing),
     atEnd: ({ storage }, returned) => describeViolation(storage, returned),
     findCause: () => latest.misuse,
-    maxOrderings: MAX_ORDERINGS,
+    maxOrderings: maxOrderings ?? MAX_ORDERINGS,
     allowsGaps: true,
   };
 }

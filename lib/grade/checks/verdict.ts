@@ -3,7 +3,7 @@ import { withVerdict } from '../../show/record';
 import { COLOURS, quiet, Shown, stack } from '../../show/shown';
 import { scoreQuestion } from '../score';
 import { htmlOf, plainText } from './message';
-import type { Question, Verdict } from './question';
+import type { HintedVerdict, Question, Verdict } from './question';
 
 /** The result of a check and the points that it earned, as plain data. */
 export interface Mark {
@@ -32,9 +32,6 @@ export const HEADS: Record<Verdict['result'], string> = {
   failed: '✗ **Not yet.**',
   'not attempted': '○ **Not attempted.**',
 };
-
-/** A verdict with a hint about its own failure, which precedes the question's hints. */
-export type HintedVerdict = Verdict & { hint?: string };
 
 /**
  * Returns a verdict as a cell displays it. Unless the answer passed, the hints are folded below it.

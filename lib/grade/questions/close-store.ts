@@ -1,117 +1,120 @@
 import isEqual from 'lodash/isEqual';
-import minBy from 'lodash/minBy';
+import partition from 'lodash/partition';
 import type { Shop } from '../../real/importer/shop';
+import type { Queries, Row } from '../../real/servers/database';
 import { dataTable } from '../../show/data-table';
 import type { Statement } from '../checks/on-postgres';
 import { failed, passed, type Verdict } from '../checks/question';
+import { withConnection } from '../tasks/sql-answer';
+import { overlap, simulateOverlap } from '../tasks/sql-overlap';
 
 /** A request that writes to store 17. */
 interface Request {
   sender: 'an import' | 'your statement';
-  /** The request's token minus the learner's token. */
-  tokenOffset: number;
+  token: number;
 }
 
-const CLOSE: Request = { sender: 'your statement', tokenOffset: 0 };
-const OLDER_IMPORT: Request = { sender: 'an import', tokenOffset: -1 };
-const SAME_TOKEN_IMPORT: Request = { sender: 'an import', tokenOffset: 0 };
-const NEWER_IMPORT: Request = { sender: 'an import', tokenOffset: 1 };
-const NEWEST_IMPORT: Request = { sender: 'an import', tokenOffset: 2 };
+const SENDERS = ['your statement', 'an import'] as const;
 
-const SEQUENCES: Request[][] = [
-  // These are all six orderings of the learner's statement, an older import and a newer import.
-  [CLOSE, NEWER_IMPORT, OLDER_IMPORT],
-  [CLOSE, OLDER_IMPORT, NEWER_IMPORT],
-  [NEWER_IMPORT, CLOSE, OLDER_IMPORT],
-  [NEWER_IMPORT, OLDER_IMPORT, CLOSE],
-  [OLDER_IMPORT, CLOSE, NEWER_IMPORT],
-  [OLDER_IMPORT, NEWER_IMPORT, CLOSE],
-  // A lock holder may import a file and then close the store, so an equal token must be accepted.
-  [SAME_TOKEN_IMPORT, CLOSE],
-  // Retrying the statement must leave the store closed and its fence in place.
-  [CLOSE, CLOSE, OLDER_IMPORT],
-  // A stale statement must not lower the fence, because the last import would then be accepted.
-  [NEWEST_IMPORT, CLOSE, NEWER_IMPORT],
-];
-
-/** Every sequence runs with both tokens, so that a fixed number in place of `$1` can't pass. */
-const LEARNER_TOKENS = [2, 41];
-
-interface Failure {
-  message: string;
-  /** The requests up to the failure, each with the state of store 17 after it. */
-  rows: object[];
+/** Yields every sequence of requests with these tokens, shortest first. */
+function* sequences(tokens: number[], maxLength: number): Generator<Request[]> {
+  const requests = SENDERS.flatMap((sender) => tokens.map((token) => ({ sender, token })));
+  const queue: Request[][] = [[]];
+  for (const sequence of queue) {
+    const closes = sequence.filter(({ sender }) => sender === 'your statement');
+    if (closes.length > 0) yield sequence;
+    for (const next of sequence.length < maxLength ? requests : []) {
+      // The question doesn't say whether the token that has closed the store may reopen it.
+      if (next.sender === 'an import' && closes.some(({ token }) => token === next.token)) continue;
+      queue.push([...sequence, next]);
+    }
+  }
 }
 
 /**
- * Judges question 4.2 by running the learner's statement, which closes store 17, among imports with
- * lower and higher tokens. If several sequences fail, the verdict shows the shortest failure.
+ * Judges question 4.2 by running the learner's statement, which closes store 17, before, after and
+ * during imports with other tokens. The verdict shows the first run that fails.
  */
-export async function judgeCloseStore(close: Statement, shop: Shop): Promise<Verdict> {
+export async function judgeCloseStore(close: Statement, shop: Shop, sql: string): Promise<Verdict> {
   await shop.query('CREATE TABLE price_list (store integer PRIMARY KEY, fence bigint, file text)');
-  const failures: Failure[] = [];
-  for (const token of LEARNER_TOKENS) {
-    for (const sequence of SEQUENCES) {
-      const failure = await runSequence(close, shop, sequence, token);
-      if (failure) failures.push(failure);
-    }
+  // The larger tokens expose a fixed number in place of `$1`.
+  for (const sequence of [...sequences([1, 2, 3], 3), ...sequences([40, 41, 42], 2)]) {
+    const failure = await runSequence(close, shop, sequence);
+    if (failure) return failure;
   }
-  const shortest = minBy(failures, ({ rows }) => rows.length);
-  if (shortest) return failed(shortest.message, dataTable(shortest.rows));
-  return passed(
-    'In every sequence that the check tried, your statement kept store 17 closed against imports with lower tokens, and imports with higher tokens still took effect.',
+  return (
+    (await runDuringImport(sql, shop, 3)) ??
+    (await runDuringImport(sql, shop, 1)) ??
+    passed(
+      'In every sequence that the check tried, your statement kept store 17 closed against imports with lower tokens, and imports with higher tokens still took effect.',
+    )
   );
 }
 
+const RESET = `DELETE FROM price_list;
+  INSERT INTO price_list VALUES (17, 0, 'sunday.csv'), (18, 0, 'sunday.csv'), (16, 2, 'monday.csv')`;
 const IMPORT = `INSERT INTO price_list AS p (store, fence, file) VALUES (17, $1, $2)
   ON CONFLICT (store) DO UPDATE SET fence = $1, file = $2 WHERE p.fence <= $1`;
 
-/** Sends the requests to a fresh table, and returns the first wrong state, if there is one. */
+/** Sends the requests to a fresh table, and returns a failure for the first wrong state. */
 async function runSequence(
   close: Statement,
   { query }: Shop,
   sequence: Request[],
-  learnerToken: number,
-): Promise<Failure | undefined> {
-  await query(`DELETE FROM price_list;
-    INSERT INTO price_list VALUES (17, 0, 'sunday.csv'), (18, 0, 'sunday.csv')`);
-  const otherStores = () => query('SELECT * FROM price_list WHERE store <> 17');
-  const before = await otherStores();
-  const rows: object[] = [];
+): Promise<Verdict | undefined> {
+  const read = async () => partition(await query('TABLE price_list ORDER BY 1'), { store: 17 });
+  await query(RESET);
+  const [, othersBefore] = await read();
+  const rows: Row[] = [];
+  const fail = (message: string): Verdict => failed(message, dataTable(rows));
   let expected: { token: number; file: string | null } = { token: 0, file: 'sunday.csv' };
-  for (const { sender, tokenOffset } of sequence) {
-    const token = learnerToken + tokenOffset;
+  for (const { sender, token } of sequence) {
     const file = sender === 'an import' ? `grant-${token}.csv` : null;
     await (file ? query(IMPORT, [token, file]) : close(token));
     // Fencing means that the latest request with the highest token decides the store's file.
     if (token >= expected.token) expected = { token, file };
 
-    const [store] = await query('SELECT fence, file FROM price_list WHERE store = 17');
+    const [[store], others] = await read();
     rows.push({ request: sender, token, fence: store?.fence, file: store?.file });
-    if (!isEqual(await otherStores(), before)) {
-      return {
-        message:
-          'Your statement changed a store other than 17. Restrict it to the row of store 17.',
-        rows,
-      };
-    }
+    if (!isEqual(others, othersBefore))
+      return fail(
+        'Your statement changed a store other than 17. Restrict it to the row of store 17.',
+      );
+    const after = `After ${rows.map((row) => `${row.request} with token ${row.token}`).join(' and then ')}`;
     const found = store?.file ?? null;
-    if (found !== expected.file) {
-      const after = `In this run, your token is ${learnerToken}. After ${file ? `an import with token ${token}` : sender}`;
-      return {
-        message: `${brokenRule(sender, expected.file)} ${after}, ${difference(found, expected)}.`,
-        rows,
-      };
-    }
+    if (found !== expected.file)
+      return fail(`${brokenRule(sender, expected.file)} ${after}, ${difference(found, expected)}.`);
+    if (!file && token < expected.token && store?.fence !== rows.at(-2)!.fence)
+      return fail(`${STALE_RULE} ${after}, \`fence\` has changed.`);
   }
   return undefined;
 }
+
+/** Runs the statement with token 2, while an import with the given token hasn't committed yet. */
+async function runDuringImport(sql: string, db: Shop, token: number): Promise<Verdict | undefined> {
+  await db.query(RESET);
+  const file = `grant-${token}.csv`;
+  const answer = { sql, parameters: ['your token'], usedCount: 1 };
+  const compete = (other: Queries) => other.query(IMPORT, [token, file]);
+  const run = { db, table: 'price_list', compete, answer, values: [2] };
+  await withConnection(db, (connection) =>
+    (db.server ? overlap : simulateOverlap)({ ...run, connection }),
+  );
+  const [store] = await db.query('SELECT file FROM price_list WHERE store = 17');
+  const [found, expected] = [store?.file ?? null, { token, file: token > 2 ? file : null }];
+  if (found === expected.file) return undefined;
+  return failed(
+    `Your statement works on its own, but here it began with token 2 before an import with token ${token} had committed. Afterwards, ${difference(found, expected)}. A subquery that doesn't lock the row still sees the values from before that import.`,
+  );
+}
+
+const STALE_RULE = 'Your statement must change nothing if its token is stale.';
 
 function brokenRule(sender: Request['sender'], expectedFile: string | null): string {
   if (sender === 'your statement') {
     return expectedFile === null
       ? 'Your statement must close the store, unless an import with a higher token has already written to it.'
-      : 'Your statement must change nothing if its token is stale.';
+      : STALE_RULE;
   }
   return expectedFile === null
     ? 'An import with a lower token than yours must not reopen the store.'

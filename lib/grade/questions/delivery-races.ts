@@ -2,12 +2,12 @@
 // has to be true at the end.
 import cloneDeep from 'lodash/cloneDeep';
 import isEqual from 'lodash/isEqual';
-import uniq from 'lodash/uniq';
+import sum from 'lodash/sum';
 import { mention, quoteValue } from '../checks/message';
 import type { Race, Returned } from '../checks/survives-races';
 
 /** A database row with an atomic `update`, for questions 3.2 and 3.6. */
-class Row<Values extends object> {
+export class Row<Values extends object> {
   /** The row's values after each change, in order. */
   readonly changes: Values[] = [];
   /**
@@ -78,85 +78,6 @@ class CloudFile {
   }
 }
 
-type Order = Row<{ courier: string; token: number }>;
-
-const COURIERS: Record<string, string> = { A: 'Kim', B: 'Ola' };
-const kim = (replaces: boolean) => ({ args: [{ courier: 'Kim', token: 1, replaces }] });
-const ola = (replaces: boolean) => ({ args: [{ courier: 'Ola', token: 2, replaces }] });
-const freeOrder = (): Order => new Row({ courier: '', token: 0 });
-
-/** The races of question 3.2, in which workers assign or replace an order's courier. */
-export const courierRaces: Race<Order>[] = [
-  {
-    setting:
-      'In this run, the order has no courier yet. A assigns Kim and B assigns Ola, both without `replaces`.',
-    resource: freeOrder,
-    clients: { A: kim(false), B: ola(false) },
-    faults: { lost: 2 },
-    describeViolation: oneCourier,
-  },
-  {
-    setting:
-      'In this run, Ann has the order, and both jobs have `replaces` set: A assigns Kim with token 1, and B assigns Ola with token 2.',
-    resource: () => new Row({ courier: 'Ann', token: 0 }),
-    clients: { A: kim(true), B: ola(true) },
-    faults: { lost: 2 },
-    describeViolation: newestCourier,
-  },
-  {
-    setting: 'In this run, the order has no courier yet, and A assigns Kim with `replaces` set.',
-    resource: freeOrder,
-    clients: { A: kim(true) },
-    faults: { lost: 2 },
-    describeViolation: oneCourier,
-  },
-  {
-    setting:
-      'In this run, the order has no courier yet. A assigns Kim with token 1 and `replaces` set, and B assigns Ola with token 2 and without `replaces`.',
-    resource: freeOrder,
-    clients: { A: kim(true), B: ola(false) },
-    faults: { lost: 2 },
-    describeViolation: oneCourier,
-  },
-];
-
-function oneCourier(order: Order, returned: Returned): string | undefined {
-  const called = calledCouriers(order);
-  if (called.length === 0) return 'No courier was assigned, but the order should have one.';
-  if (called.length > 1) {
-    return `${called.map(mention).join(' and ')} were both assigned to the order, but only one courier should be called.`;
-  }
-  const [courier] = called;
-  if (order.read().courier !== courier) {
-    return `${mention(courier)} was assigned and then removed again, so the order has no courier.`;
-  }
-  const isAssigned = (worker: string): boolean => COURIERS[worker] === courier;
-  const wrong = Object.keys(returned).find(
-    (worker) => Boolean(returned[worker]) !== isAssigned(worker),
-  );
-  return (
-    wrong &&
-    `${mention(courier)} has the order, so ${wrong} should return \`${isAssigned(wrong)}\`, but it returned ${quoteValue(returned[wrong])}.`
-  );
-}
-
-function newestCourier(order: Order, { A, B }: Returned): string | undefined {
-  const { courier } = order.read();
-  if (courier !== 'Ola') {
-    return `Ola should have the order in the end, because B's token is higher, but the courier is ${mention(courier)}.`;
-  }
-  if (!B)
-    return `Ola has the order, so B should return \`true\`, but it returned ${quoteValue(B)}.`;
-  if (A && !calledCouriers(order).includes('Kim')) {
-    return `Kim never had the order, so A should return \`false\`, but it returned ${quoteValue(A)}.`;
-  }
-  return undefined;
-}
-
-function calledCouriers({ changes }: Order): string[] {
-  return uniq(changes.map(({ courier }) => courier).filter(Boolean));
-}
-
 const DAY_MS = 86_400_000;
 
 const receiptText = (order: number) => `Receipt for order ${order}`;
@@ -178,7 +99,7 @@ export const receiptRaces: Race<MailService>[] = [
       for (const order of [7, 8]) {
         const count = countSent(mail, receiptText(order));
         if (count === 0) {
-          return `Ann received no receipt for order ${order}. Every order needs an email with an idempotency key that no other order uses.`;
+          return `Ann received no receipt for order ${order}. Every order needs an email with an idempotency key that no other order uses, and a lost request has to be retried.`;
         }
         if (count > 1) {
           return `Ann received ${count} receipts for order ${order}. The mail service drops a duplicate only if every attempt to send it uses the same idempotency key.`;
@@ -202,34 +123,53 @@ export const receiptRaces: Race<MailService>[] = [
 
 type Day = Row<{ isClosed: boolean; total: number; transfers: number[] }>;
 
-const openDay = (): Day =>
-  new Row({ isClosed: false, total: 70, transfers: [] as number[] }, { transfers: [] });
-const book = (amount: number) => ({ method: 'book', args: [amount], losesNothing: true });
+/** The amount of each worker's payout. Equal amounts expose an answer that takes them for a retry. */
+type Payouts = Record<string, number>;
+const PAYOUTS: Payouts[] = [{}, { C: 30 }, { C: 20, D: 20 }];
 
-/** The races of question 3.6, in which workers close the day while others book payouts. */
-export const payoutRaces: Race<Day>[] = [
-  {
-    resource: openDay,
-    clients: { A: { method: 'close' }, B: { method: 'close' }, C: book(30) },
-    faults: { lost: 2 },
-    describeViolation: paidOnce,
-  },
-  {
-    setting: 'In this run, the day stays open, and C and D each book a payout of 20.',
-    resource: openDay,
-    clients: { C: book(20), D: book(20) },
-    describeViolation(day, { C, D }) {
+/**
+ * The races of question 3.6, with every group of up to three workers, smallest first. Nobody closes
+ * a day that starts closed, because an answer may have its own way to mark a day as paid.
+ */
+export const payoutRaces: Race<Day>[] = [1, 2, 3].flatMap((size) =>
+  PAYOUTS.flatMap((payouts) => {
+    const closers = [[], ['A'], ['A', 'B']][size - Object.keys(payouts).length];
+    if (!closers) return [];
+    const starts = closers.length > 0 ? [false] : [false, true];
+    return starts.map((isClosed) => payoutRace(isClosed, closers, payouts));
+  }),
+);
+
+function payoutRace(isClosed: boolean, closers: string[], payouts: Payouts): Race<Day> {
+  const clients: Race<Day>['clients'] = {};
+  for (const worker of closers) clients[worker] = { method: 'close' };
+  for (const [worker, amount] of Object.entries(payouts))
+    clients[worker] = { method: 'book', args: [amount], losesNothing: true };
+  const plans = Object.keys(clients).map((worker) =>
+    worker in payouts ? `${worker} books ${payouts[worker]}` : `${worker} closes the day`,
+  );
+  return {
+    setting: `In this run, the day starts ${isClosed ? 'closed' : 'open'}, with a total of 70. ${new Intl.ListFormat('en-GB').format(plans)}.`,
+    resource: () => new Row({ isClosed, total: 70, transfers: [] as number[] }, { transfers: [] }),
+    clients,
+    faults: { lost: closers.length > 0 ? 2 : 0 },
+    maxOrderings: closers.length === 2 && payouts.C ? undefined : 1_000,
+    describeViolation(day, returned) {
+      if (closers.length > 0) return paidOnce(day, payouts, returned);
       const { total } = day.read();
-      if (total !== 110) {
-        return `The total should rise from 70 to 110, but it is ${mention(total)}.`;
-      }
-      if (C && D) return undefined;
-      return `Both payouts were booked, so \`book\` should return \`true\`, but it returned ${quoteValue(C && D)}.`;
+      const expected = isClosed ? 70 : 70 + sum(Object.values(payouts));
+      if (total !== expected)
+        return `The total should be ${expected}, but it is ${mention(total)}.`;
+      const wrong = Object.keys(payouts).find((worker) => Boolean(returned[worker]) === isClosed);
+      return (
+        wrong &&
+        `\`book\` should return \`${!isClosed}\`, but it returned ${quoteValue(returned[wrong])}.`
+      );
     },
-  },
-];
+  };
+}
 
-function paidOnce(day: Day, { C: isBooked }: Returned): string | undefined {
+function paidOnce(day: Day, payouts: Payouts, returned: Returned): string | undefined {
   const transfers = day.changes.flatMap((row) => row.transfers ?? []);
   const paid = transfers.map(mention).join(' and ') || 'nothing';
   if (transfers.length !== 1) {
@@ -239,9 +179,10 @@ function paidOnce(day: Day, { C: isBooked }: Returned): string | undefined {
   if (total !== transfers[0] && total !== 0) {
     return `The day's total is ${mention(total)}, but the bank paid ${paid}. The transfer has to include exactly the payouts that were booked.`;
   }
-  const expected = isBooked ? 100 : 70;
+  const booked = Object.keys(payouts).filter((worker) => returned[worker]);
+  const expected = 70 + sum(booked.map((worker) => payouts[worker]));
   if (transfers[0] === expected) return undefined;
-  return `The total was 70, and \`book\` returned ${quoteValue(isBooked)} for a payout of 30, so the bank should pay ${expected}, but it paid ${paid}.`;
+  return `\`book\` returned \`true\` to ${booked.join(' and ') || 'no worker'}, so the bank should pay ${expected}, but it paid ${paid}.`;
 }
 
 /**

@@ -103,10 +103,10 @@ export const exercise1: Question[] = [
     ],
     check: anOrdering(
       { storage: 'WRITES_ONLY' },
-      'Your ordering loses an update, although no client pauses between its read and its write. Storage accepts a read with a stale token, so a pause before the read is as dangerous as a pause after it.',
+      "Your ordering loses an update, although no client pauses between its read and its write. Storage doesn't remember the token of the later holder's read, so it accepts the earlier holder's write, which the later holder then overwrites.",
       (trace) =>
         pausesBeforeWriting(trace) &&
-        'This ordering loses an update, but a client pauses between its read and its write, as in scenario 3. Move the pause to another point in the run.',
+        'This ordering loses an update, but a client pauses between its read and its write, as in scenario 3. A `P` delays every client, even if the diagram draws it for only one of them. Move the pause to another point in the run.',
     ),
   },
   {

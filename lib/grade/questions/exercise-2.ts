@@ -268,8 +268,8 @@ export const exercise2: Question[] = [
         'clock.advanceMs(1)',
         'it.mayWork()',
       ],
-      // Seven calls cover a grant, a renewal, and `mayWork` between their two expiry times.
-      maxCalls: 7,
+      // Eight calls cover a renewal that is granted after `mayWork` has seen the first lease expire.
+      maxCalls: 8,
       brokenRule: holderRule,
     }),
   },

@@ -2,7 +2,8 @@ import { picks } from '../checks/short-answers';
 import type { Question } from '../checks/question';
 import { survivesRaces } from '../checks/survives-races';
 import { judgeBrokenLock } from './broken-lock';
-import { courierRaces, payoutRaces, receiptRaces, tipRace } from './delivery-races';
+import { courierRaces } from './courier-races';
+import { payoutRaces, receiptRaces, tipRace } from './delivery-races';
 
 /**
  * In exercise 3, the learner decides what the locks of three jobs are for, and makes each job safe.
@@ -47,7 +48,7 @@ export const exercise3: Question[] = [
       'Now suppose that no worker sends the receipt. Is that acceptable too, and does a lock for efficiency allow it?',
     ],
     check: picks('D', {
-      A: "The mail service belongs to another company and doesn't compare your fencing tokens, so it can't reject a stale request. Besides, the business has decided that an occasional second copy is acceptable.",
+      A: "An ordinary mail service doesn't compare your fencing tokens, so it can't reject a stale request. Besides, the business has decided that an occasional second copy is acceptable.",
       B: "A receipt only reports a payment that has already happened. A second email doesn't charge the customer again, and the business has decided that an occasional second copy is acceptable.",
       C: "The lock is for efficiency, but that only means that doing the work twice is acceptable. It doesn't allow the work to be skipped, and the business has decided that every receipt must be sent.",
       D: 'The business accepts an occasional second copy, so the lock only avoids duplicated work, and a simple lock is enough. If duplicates were unacceptable, the same job would need protection for correctness.',
@@ -76,7 +77,7 @@ export const exercise3: Question[] = [
     ],
     check: picks('B', {
       A: 'The bank pays every transfer that it receives, so it would pay the same total twice. That is an incorrect outcome, and not just duplicated work.',
-      B: "Paying twice or missing a payout is an incorrect outcome, so this is a matter of correctness. If the day's row says whether it is closed, both operations can test that flag and make their change in one atomic step.",
+      B: "Paying twice or missing a payout is an incorrect outcome, so this is a matter of correctness. If the day's row says whether it is closed, both operations can test that flag and make their change in one atomic step. The flag ensures that only one transfer is recorded. Sending that transfer to a real bank also needs an idempotency key.",
       C: "This is a matter of correctness, but clocks can't enforce it, because the workers' clocks differ. One worker can close the day while another still records a payout, and two workers can both close it.",
       D: 'This is a matter of correctness, but a fencing token only stops a stale worker. The next lock holder has a higher token, so it can close the day again, and a payout that is recorded without the lock has no token at all.',
     }),

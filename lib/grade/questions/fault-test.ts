@@ -257,4 +257,13 @@ const BROKEN_IMPORTERS: Record<keyof typeof brokenImporters, BrokenImporter> = {
     remedy:
       "wait for the second pod's outcome, and then assert that its `fenced_write_rejected_total` is still 0",
   },
+  'a rejected batch is still staged': {
+    bug: "reports a stale write as rejected, but still adds its prices to the store's staging area",
+    remedy:
+      'assert that no column of `store_catalogue` changes when the stale pod resumes, including `incoming`',
+  },
+  'a successful import is reported as rejected': {
+    bug: 'publishes a file, but reports that its write was rejected',
+    remedy: ASSERT_SECOND_POD_IMPORTS,
+  },
 };

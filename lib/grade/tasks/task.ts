@@ -1,5 +1,5 @@
 import { quoteValue } from '../checks/message';
-import { judge, type Question, UnreadableAnswer, type Verdict } from '../checks/question';
+import { judge, type HintedVerdict, type Question, UnreadableAnswer } from '../checks/question';
 import { type Checked, showVerdict } from '../checks/verdict';
 
 /** The check of a task. It shows a verdict, with hints unless the answer is right. */
@@ -13,7 +13,7 @@ export type TaskCheck<Answer> = (answer: Answer) => Promise<Checked>;
  */
 export function task<Answer>(
   hints: string[],
-  check: (answer: Answer) => Verdict | Promise<Verdict>,
+  check: (answer: Answer) => HintedVerdict | Promise<HintedVerdict>,
 ): TaskCheck<Answer> {
   const question: Question = { id: '', title: '', answer: '', points: 0, hints, check };
   return async (answer) => showVerdict(question, await judge(question, answer));

@@ -27,7 +27,7 @@ function testLongPart(question: Question): void {
 
 for (const question of pageQuestions) testLongPart(question);
 
-// An answer to 4.1 runs on up to sixteen importers.
+// An answer to 4.1 runs on up to eighteen importers.
 describe('on PostgreSQL', () => {
   sharePostgres();
   for (const question of questions) {
@@ -38,7 +38,8 @@ describe('on PostgreSQL', () => {
 test('a grade says what the checks say', needsSolutions, async () => {
   const asked = pageQuestions.filter(({ id }) => id.startsWith('2.'));
   const sources = asked.map((question) => {
-    const [[from, to]] = answers[question.id].wrong;
+    const { rules = {}, wrong } = answers[question.id];
+    const [[from, to]] = [...Object.values(rules), ...wrong];
     return modelOf(question).replace(from, () => to);
   });
   const said = await Promise.all(asked.map((question, i) => judged(question, sources[i])));

@@ -12,6 +12,7 @@ export function sharePostgres(): void {
       await postgres.query('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
       // An earlier answer may have changed a role's settings, which a new server wouldn't have.
       await postgres.query('DELETE FROM pg_db_role_setting');
+      await postgres.query("UPDATE pg_authid SET rolcanlogin = true WHERE rolname = 'scripts'");
       return { ...postgres, end: async () => {} };
     });
   });

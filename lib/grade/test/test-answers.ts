@@ -54,7 +54,8 @@ async function assertPasses(question: Question, source: string): Promise<void> {
 
 /** Registers a test for each of the part's wrong answers, which has to fail with its feedback. */
 export function testWrongAnswers(question: Question, part: Part): void {
-  for (const [from, to, feedback] of wrongIn(part, answers[question.id].wrong)) {
+  const { rules = {}, wrong } = answers[question.id];
+  for (const [from, to, feedback] of wrongIn(part, [...Object.values(rules), ...wrong])) {
     const change = `${JSON.stringify(to)} instead of ${JSON.stringify(from)}`;
     test(`${question.id} rejects ${change}`, needsSolutions, async () => {
       const source = modelOf(question).replace(from, () => to);

@@ -30,7 +30,7 @@ export const rightImporters = {
   },
 } satisfies Record<string, Importer>;
 
-/** Importers with one mistake each. */
+/** Importers that are named after their mistake. Those with `noFileRule` also accept old files. */
 export const brokenImporters = {
   'the catalogue compares nothing': {
     sql: { [tokenRule]: 'false', ...noFileRule },
@@ -101,6 +101,19 @@ export const brokenImporters = {
       const outcome = await importFile(pod, ...what);
       pod.metrics.fenced_write_rejected_total = 1;
       return outcome;
+    },
+  },
+  'a rejected batch is still staged': {
+    sql: {
+      "RETURN 'fencedOut';": `UPDATE store_catalogue SET incoming = incoming || coalesce(p_prices, '{}')
+        WHERE store_id = p_store;
+        RETURN 'fencedOut';`,
+    },
+  },
+  'a successful import is reported as rejected': {
+    async import(...what) {
+      const outcome = await importFile(...what);
+      return outcome === 'imported' ? 'fencedOut' : outcome;
     },
   },
 } satisfies Record<string, Importer>;

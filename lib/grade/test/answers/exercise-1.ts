@@ -96,6 +96,7 @@ export const exercise1: Record<string, Answers> = {
         "Your ordering is `'AAXBB'`, but it has to be a string of the letters A, B and P",
       ],
       ["'APABBAB'", '54', 'has to be a string of the letters A, B and P'],
+      ['APABBAB', 'APABPBAB', 'A `P` delays every client'],
       ['APABBAB', 'APABBAPB', 'but a client pauses'],
     ],
   },
@@ -120,36 +121,63 @@ export const exercise1: Record<string, Answers> = {
          constructor(balance: number) { super(balance, 'READS_AND_WRITES') }
        }`,
     ],
-    wrong: [
-      [
+    rules: {
+      'A stale read is rejected': [
+        "if (!this.letsIn(token)) return { kind: 'rejected' };",
+        'this.letsIn(token);',
+        'A stale read must be rejected',
+      ],
+      'A stale write is rejected': [
+        "if (!this.letsIn(token)) return { kind: 'rejected' };\n    this.balance",
+        'this.letsIn(token);\n    this.balance',
+        'A stale write must be rejected',
+      ],
+      "A read's token is remembered": [
+        '!this.letsIn(token)',
+        'token < this.highestToken',
+        'already accepted in a read',
+      ],
+      "A write's token is remembered": [
+        "if (!this.letsIn(token)) return { kind: 'rejected' };\n    this.balance",
+        "if (token < this.highestToken) return { kind: 'rejected' };\n    this.balance",
+        'must be rejected',
+      ],
+      'An equal token is accepted': [
         'token < this',
         'token <= this',
         "`it.read(2)` returned `{ kind: 'rejected' }`, but it should return `{ kind: 'accepted', balance: 100 }`.",
       ],
+      'A rejection is returned': [
+        "return { kind: 'rejected' };",
+        "throw 'stale';",
+        'After `it.read(9)`, the call `it.read(2)` threw `stale`.',
+      ],
+      'A rejection keeps the highest token': [
+        'return false;\n    this.highestToken = token;',
+        'return !(this.highestToken = token);\n    this.highestToken = token;',
+        "`it.read(2)` returned `{ kind: 'accepted'",
+      ],
+      'A rejection keeps the balance': [
+        "if (!this.letsIn(token)) return { kind: 'rejected' };\n    this.balance = balance;",
+        "this.balance = balance;\n    if (!this.letsIn(token)) return { kind: 'rejected' };",
+        'A rejected request must change nothing',
+      ],
+      'Other requests behave as before': [
+        "return { kind: 'accepted', balance: this.balance };",
+        'return this.balance as any;',
+        "`it.read(2)` returned `100`, but it should return `{ kind: 'accepted', balance: 100 }`.",
+      ],
+    },
+    wrong: [
       [
         '(token < this.highestToken)',
         '(`${token}` < `${this.highestToken}`)',
         "`it.read(10)` returned `{ kind: 'rejected' }`",
       ],
       [
-        "return { kind: 'rejected' };",
-        "throw 'stale';",
-        'After `it.read(9)`, the call `it.read(2)` threw `stale`.',
-      ],
-      [
-        "return { kind: 'accepted', balance: this.balance };",
-        'return this.balance as any;',
-        "`it.read(2)` returned `100`, but it should return `{ kind: 'accepted', balance: 100 }`.",
-      ],
-      [
         'private highestToken',
         'private wrong = this.nope(); highestToken',
         '`const it = new FencedAccount(100)` threw `TypeError',
-      ],
-      [
-        'return false;\n    this.highestToken = token;',
-        'return !(this.highestToken = token);\n    this.highestToken = token;',
-        "`it.read(2)` returned `{ kind: 'accepted'",
       ],
       [
         'private highestToken = 0;',

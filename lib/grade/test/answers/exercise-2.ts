@@ -55,12 +55,24 @@ export const exercise2: Record<string, Answers> = {
          };
        }`,
     ],
-    wrong: [
-      [
+    rules: {
+      "Another account's token doesn't count": [
         'if (token < this.newest[account])',
         'if (token < Math.max(this.newest.ann, this.newest.bo))',
         "`it.letsIn('bo', 1)` returned `false`, but it should return `true`.",
       ],
+      'A lower token is rejected': [
+        'this.newest[account] = token;',
+        '',
+        "After `it.letsIn('ann', 10)`, the call `it.letsIn('ann', 9)` returned `true`, but it should return `false`.",
+      ],
+      'Any other token is accepted': [
+        'token < this',
+        'token <= this',
+        "`it.letsIn('ann', 9)` returned `false`, but it should return `true`.",
+      ],
+    },
+    wrong: [
       ['return true;', '', 'returned `undefined`, but it should return `true`.'],
       ['return true;', 'return 0 as any;', 'returned `0`, but it should return `true`.'],
       [
@@ -69,16 +81,6 @@ export const exercise2: Record<string, Answers> = {
         "returned `'false'`, but it should return `false`.",
       ],
       ['letsIn(', 'async letsIn(', "`it.letsIn('ann', 9)` returned a promise"],
-      [
-        'this.newest[account] = token;',
-        '',
-        "After `it.letsIn('ann', 10)`, the call `it.letsIn('ann', 9)` returned `true`, but it should return `false`.",
-      ],
-      [
-        'token < this',
-        'token <= this',
-        "`it.letsIn('ann', 9)` returned `false`, but it should return `true`.",
-      ],
       [
         'this.newest[account] = token;',
         'this.newest[account] = token; this.newest.ann = Math.max(this.newest.ann, token);',
@@ -104,28 +106,39 @@ export const exercise2: Record<string, Answers> = {
          constructor(balance: number) { super(balance, 'VERSION') }
        }`,
     ],
-    wrong: [
-      ['lastRead.version !== this.version', 'false', "should return `{ kind: 'rejected' }`."],
-      ['this.version += 1;', '', "should return `{ kind: 'rejected' }`."],
-      ['this.version += 1;', 'this.version = _token;', "should return `{ kind: 'rejected' }`."],
-      [
+    rules: {
+      'A write fails after another write': [
+        'this.version += 1;',
+        '',
+        "should return `{ kind: 'rejected' }`.",
+      ],
+      'A write of the same balance counts': [
+        'this.version += 1;',
+        'if (balance !== this.balance) this.version += 1;',
+        "should return `{ kind: 'rejected' }`",
+      ],
+      'A rejection keeps the version': [
         'lastRead.version !== this.version',
         'lastRead.version !== this.version++',
         "should return `{ kind: 'accepted' }`.",
       ],
-      [
+      'A rejection keeps the balance': [
         'if (lastRead',
         'this.balance = balance;\n    if (lastRead',
         "`const b = it.read(2)` returned `{ kind: 'accepted', balance: 150, version: 1 }`, but it should return `{ kind: 'accepted', balance: 120 }`.",
       ],
+      'A rejection is returned': [
+        "return { kind: 'rejected' };",
+        "throw 'conflict';",
+        'threw `conflict`',
+      ],
+    },
+    wrong: [
+      ['lastRead.version !== this.version', 'false', "should return `{ kind: 'rejected' }`."],
+      ['this.version += 1;', 'this.version = _token;', "should return `{ kind: 'rejected' }`."],
       [
         'this.version += 1;',
         'this.version = 1 - this.version;',
-        "should return `{ kind: 'rejected' }`",
-      ],
-      [
-        'this.version += 1;',
-        'if (balance !== this.balance) this.version += 1;',
         "should return `{ kind: 'rejected' }`",
       ],
     ],
@@ -167,6 +180,23 @@ export const exercise2: Record<string, Answers> = {
        }
        const addJob = (account: any, amount: number) => new Job(account, amount)[Symbol.iterator]();`,
     ],
+    rules: {
+      'Each amount is added': [
+        'seen = await account.read();\n  }',
+        'return;\n  }',
+        'The final balance is 115, but it should be 165',
+      ],
+      "No other client's amount is lost": [
+        'seen = await account.read();\n  }',
+        'seen.version = (await account.read()).version;\n  }',
+        'The final balance is 155, but it should be 165',
+      ],
+      'No amount is added twice': [
+        'seen = await account.read();\n  }',
+        'await addJob(account, amount); seen = await account.read();\n  }',
+        'should be 165',
+      ],
+    },
     wrong: [
       ['seen = await account.read();\n  }', '}', "hadn't finished", 'slow'],
       ['seen = await account.read();\n  }', "throw 'refused'; }", 'threw `refused` when'],
@@ -177,16 +207,6 @@ export const exercise2: Record<string, Answers> = {
         'slow',
       ],
       ['written = await', 'written =', 'no `await` before your call to `write`'],
-      [
-        'seen = await account.read();\n  }',
-        'return;\n  }',
-        'The final balance is 115, but it should be 165',
-      ],
-      [
-        'seen = await account.read();\n  }',
-        'seen.version = (await account.read()).version;\n  }',
-        'The final balance is 155, but it should be 165',
-      ],
       ['for (;;)', 'for (const _ of [1, 2])', 'should be 165'],
       [
         'let seen = await account.read();',
@@ -238,21 +258,33 @@ export const exercise2: Record<string, Answers> = {
          constructor(balance: number) { super(balance, 'WRITES_ONLY') }
        }`,
     ],
+    rules: {
+      'A lower token is rejected': [
+        'this.highestToken = token;',
+        'this.highestToken += 1;',
+        "`it.write(2, 190)` returned `{ kind: 'accepted' }`, but it should return `{ kind: 'rejected' }`.",
+      ],
+      'A rejection changes nothing': [
+        'if (token',
+        'this.balance = balance;\n    if (token',
+        '`it.balance` returned `190`, but it should return `120`.',
+      ],
+      'A second write with the same token is accepted': [
+        'token < this',
+        'token <= this',
+        "should return `{ kind: 'accepted' }`",
+      ],
+      'A rejection is returned': [
+        "return { kind: 'rejected' };",
+        "throw 'stale';",
+        'threw `stale`',
+      ],
+    },
     wrong: [
       [
         'if (token < this.highestToken)',
         'if (this.highestToken++ > token)',
         "`it.write(9, 120)` returned `{ kind: 'rejected' }`",
-      ],
-      [
-        'this.highestToken = token;',
-        'this.highestToken += 1;',
-        "`it.write(2, 190)` returned `{ kind: 'accepted' }`, but it should return `{ kind: 'rejected' }`.",
-      ],
-      [
-        'if (token',
-        'this.balance = balance;\n    if (token',
-        '`it.balance` returned `190`, but it should return `120`.',
       ],
       [
         'token < this.highestToken',
@@ -300,29 +332,51 @@ export const exercise2: Record<string, Answers> = {
          mayWork() { return this.until > this.clock.nowMs() ? 'yes' : '' }
        }`,
     ],
-    wrong: [
-      [
+    rules: {
+      'The client stops if the lease might have expired': [
         'this.askedMs + 10_000',
         'this.clock.nowMs() + 10_000',
         '`it.mayWork()` returned `true`, but it should return `false`.',
       ],
-      [
+      'A request is not yet a lease': [
         'this.askedMs = this.clock.nowMs();',
         'this.askedMs = this.clock.nowMs(); this.granted();',
         '`it.mayWork()` returned `true`, but it should return `false`.',
       ],
-      [
+      'A refusal ends the lease': [
         'this.untilMs = 0;\n  }\n\n  may',
         '}\n\n  may',
         '`it.mayWork()` returned `true`, but it should return `false`.',
       ],
-      ['this.askedMs + 10_000', 'this.askedMs + 9_000', '`it.mayWork()`'],
-      [
+      'There is no safety margin': [
+        'this.askedMs + 10_000',
+        'this.askedMs + 9_000',
+        '`it.mayWork()`',
+      ],
+      'A renewal extends the lease': [
         'this.untilMs = this.askedMs',
         'this.untilMs ||= this.askedMs',
         'returned `false`, but it should return `true`.',
         'slow',
       ],
+      'The client starts without a lease': [
+        'untilMs = 0;',
+        'untilMs = Infinity;',
+        'until it has been granted a lease',
+      ],
+      'A lease expires after exactly 10 seconds': [
+        '< this.untilMs',
+        '<= this.untilMs',
+        'might have expired',
+      ],
+      'The client works whenever its lease is valid, even after an expiry': [
+        'return this.clock.nowMs() < this.untilMs;',
+        'if (this.untilMs && this.clock.nowMs() >= this.untilMs) this.isStopped = true; return !this.isStopped && this.clock.nowMs() < this.untilMs;',
+        'must be allowed to work',
+        'slow',
+      ],
+    },
+    wrong: [
       [
         'this.askedMs + 10_000',
         'Math.max(this.askedMs, this.untilMs) + 10_000',

@@ -21,6 +21,13 @@ export const exercise3: Record<string, Answers> = {
   '3.2': {
     right: [
       `async function assign(order: any, { courier, token, replaces }: any) {
+         // This keeps the token if the courier is the same, and reads the result in a later request.
+         if ((await order.read()).courier === courier) return true;
+         await order.update((row: any) =>
+           !row.courier || (replaces && token >= row.token) ? { courier, token } : undefined);
+         return (await order.read()).courier === courier;
+       }`,
+      `async function assign(order: any, { courier, token, replaces }: any) {
          // This rejects an equal token, as the model answer of release 0.3.0 did.
          const now = await order.update((row: any) =>
            !row.courier || (replaces && token > row.token) ? { courier, token } : undefined);
@@ -42,7 +49,7 @@ export const exercise3: Record<string, Answers> = {
            const refuses = row.courier && !replaces || token < row.token;
            return refuses ? undefined : Object.assign(row, { courier, token });
          });
-         return row.token === token;
+         return row.courier === courier;
        }`,
       `function* assign(order: any, job: any): any {
          const seen = yield order.read();
@@ -52,37 +59,67 @@ export const exercise3: Record<string, Answers> = {
          return courier === job.courier ? 'yes' : '';
        }`,
     ],
+    rules: {
+      'A free order gets the courier': [
+        'isFree || (replaces && !isStale)',
+        'replaces ? !isFree && !isStale : isFree',
+        'assigned nobody',
+      ],
+      'Without `replaces`, the courier stays': [
+        'isFree || (replaces && !isStale)',
+        '!isStale',
+        'assigned Kim, but it should assign nobody',
+      ],
+      'With `replaces`, the courier changes': [
+        '|| (replaces && !isStale)',
+        '',
+        'assigned nobody, but it should assign Kim',
+      ],
+      'A courier with a higher token stays': [
+        'replaces && !isStale',
+        'replaces',
+        'Ann was assigned with token 3',
+      ],
+      'A stale job with the same courier keeps the higher token': [
+        'isFree ||',
+        'isFree || row.courier === courier ||',
+        'Kim was assigned with token 3',
+        'slow',
+      ],
+      'The result is true, whoever assigned the courier': [
+        'now.courier === courier',
+        'now.token === token',
+        'A should return `true`',
+      ],
+      'The result is true after an earlier attempt': [
+        'const now =',
+        'if (!replaces && (await order.read()).courier) return false;\n  const now =',
+        'A should return `true`',
+      ],
+      'The result is false otherwise': [
+        'now.courier === courier',
+        'true',
+        'Ann has the order, so A should return `false`, but it returned `true`.',
+      ],
+    },
     wrong: [
-      ['isFree || (replaces && !isStale)', '!isStale', 'were both assigned to the order'],
       [
         'const now = await order.update((row) => {\n    const isFree = row.',
         'const seen = await order.read();\n  const now = await order.update((row) => {\n    const isFree = seen.',
-        'were both assigned to the order',
+        'assigned Ola and then Kim, but',
       ],
-      ['replaces && !isStale', 'replaces', 'but the courier is Kim.'],
-      ['|| (replaces && !isStale)', '', 'but the courier is Ann.'],
-      [
-        'now.courier === courier',
-        'true',
-        'Kim has the order, so B should return `false`, but it returned `true`.',
-      ],
-      ['isFree || ', '', 'No courier was assigned'],
+      ['isFree || ', '', 'assigned nobody'],
       [
         'return { courier, token };',
         'return { courier, token: replaces ? token : row.token };',
-        'A assigns Kim with token 1 and `replaces` set',
+        'assigned Ola and then Kim, but',
         'slow',
       ],
-      [
-        'isFree || (replaces && !isStale)',
-        'replaces ? !isFree && !isStale : isFree',
-        'No courier was assigned',
-      ],
-      ['now.courier === courier', 'replaces || now.courier === courier', 'Kim never had the order'],
+      ['now.courier === courier', 'replaces || now.courier === courier', 'A should return `false`'],
       [
         'now.courier === courier',
         '!replaces && now.courier === courier',
-        'B should return `true`, but it returned `false`.',
+        'A should return `true`, but it returned `false`.',
       ],
       [
         'return { courier, token };',
@@ -108,15 +145,36 @@ export const exercise3: Record<string, Answers> = {
          while (!(yield mail.send(text, order)));
        }`,
     ],
+    rules: {
+      'Two workers send only one receipt': [
+        'receipt.order',
+        'receipt.token',
+        'Ann received 2 receipts for order 7.',
+      ],
+      'Each order gets a receipt': [
+        'receipt.order',
+        'receipt.customer',
+        'Ann received no receipt for order 8.',
+      ],
+      'Equal texts are both sent': [
+        'receipt.order',
+        'receipt.text',
+        'Orders 7 and 8 have the same text',
+        'slow',
+      ],
+      'A lost request is retried': [
+        'text, key);',
+        'text, key).catch(() => false);',
+        'a lost request has to be retried',
+        'slow',
+      ],
+    },
     wrong: [
-      ['receipt.order', 'receipt.token', 'Ann received 2 receipts for order 7.'],
-      ['receipt.order', 'receipt.customer', 'Ann received no receipt for order 8.'],
       [
         '`receipt-${receipt.order}`',
         'String(Math.random())',
         'Ann received 2 receipts for order 7.',
       ],
-      ['receipt.order', 'receipt.text', 'Orders 7 and 8 have the same text', 'slow'],
       ['receipt.order', 'receipt.customer + receipt.text', 'Orders 7 and 8 have the same text'],
       ['return await', 'return; await', 'Ann received no receipt for order 7.'],
       ['receipt.order', 'receipt.order + Date.now()', 'Ann received 2 receipts'],
@@ -133,6 +191,15 @@ export const exercise3: Record<string, Answers> = {
   },
   '3.6': {
     right: [
+      `const payouts = {
+         async close(day: any) {
+           // A total of 0 marks the day as paid.
+           await day.update((row: any) => ({ ...row, isClosed: true }));
+           await day.update((row: any) => row.total ? { ...row, total: 0, transfers: [row.total] } : undefined);
+         },
+         book: async (day: any, amount: number) =>
+           !(await day.update((row: any) => row.isClosed ? row : { ...row, total: row.total + amount })).isClosed,
+       };`,
       `const payouts = {
          *shut(day: any): any {
            yield day.update((row: any) => row.isClosed ? row : { ...row, isClosed: true, transfers: [row.total] });
@@ -181,46 +248,63 @@ export const exercise3: Record<string, Answers> = {
          },
        };`,
     ],
-    wrong: [
-      [
+    rules: {
+      'There is at most one transfer': [
         'if (row.isClosed) return;\n      return { ...row, isClosed',
         'return { ...row, isClosed',
         'The bank paid 70 and 70, but',
       ],
-      [
+      'There is a transfer': ['transfers: [row.total]', '', 'The bank paid nothing'],
+      'The transfer includes every payout': [
         'await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, isClosed: true, transfers: [row.total]',
         'const { total } = await day.read();\n    await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, isClosed: true, transfers: [total]',
         "The day's total is 100, but the bank paid 70.",
       ],
-      [
+      '`close` closes the day': [
+        'isClosed: true, transfers',
+        'total: 0, transfers',
+        'exactly one transfer',
+      ],
+      'Concurrent payouts are both added': [
+        'const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: row.total',
+        'const { total } = await day.read();\n    const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: total',
+        'it is 90.',
+        'slow',
+      ],
+      'A closed day stays unchanged': [
         'if (row.isClosed) return;\n      return { ...row, total',
         'return { ...row, total',
-        "The day's total is 100, but the bank paid 70.",
+        'should be 70, but it is 100.',
       ],
-      ['transfers: [row.total]', '', 'The bank paid nothing'],
+      '`book` returns false on a closed day': [
+        'return !isClosed;',
+        'return true;',
+        '`book` should return `false`',
+      ],
+      '`book` returns true on an open day': [
+        'return !isClosed;',
+        'if (isClosed) return false;',
+        '`book` should return `true`',
+      ],
+      '`book` reports only its own payout': [
+        'const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: row.total + amount };\n    });\n    return !isClosed;',
+        'const before = await day.read();\n    const after = await day.update((row) => row.isClosed ? row : { ...row, total: row.total + amount });\n    return after.total > before.total;',
+        'should pay 110, but it paid 90',
+        'slow',
+      ],
+    },
+    wrong: [
       [
         'const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: row.total + amount };\n    });\n    return !isClosed;',
         'return false;',
         'it is 70.',
       ],
       [
-        'const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: row.total',
-        'const { total } = await day.read();\n    const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: total',
-        'it is 90.',
-        'slow',
-      ],
-      [
         'transfers: [row.total]',
         'total: 0, transfers: [70]',
-        '`book` returned `true` for a payout of 30, so the bank should pay 100, but it paid 70.',
+        '`book` returned `true` to C, so the bank should pay 100, but it paid 70.',
       ],
       ['row.total + amount', 'row.total + 30', 'it is 130.', 'slow'],
-      [
-        'return !isClosed;',
-        'return true;',
-        '`book` returned `true` for a payout of 30, so the bank should pay 100, but it paid 70.',
-      ],
-      ['isClosed: true, transfers', 'total: 0, transfers', 'exactly one transfer'],
     ],
   },
   '3.7': {
@@ -263,13 +347,24 @@ export const exercise3: Record<string, Answers> = {
          return 1;
        }`,
     ],
-    wrong: [
-      [
+    rules: {
+      'Every tip is included': [
         'if (await file.put(content, version)) return true;',
         'return await file.put(content, version);',
         'the total should be 10, but it is',
       ],
-      ['if (ids.includes(tip.id)) return true;', '', 'should be 10, but it is 15.'],
+      'No tip is included twice': [
+        'if (ids.includes(tip.id)) return true;',
+        '',
+        'should be 10, but it is 15.',
+      ],
+      'The result is true': [
+        'if (ids.includes(tip.id)) return true;',
+        'if (ids.includes(tip.id)) return false;',
+        'A should return `true`, but it returned `false`.',
+      ],
+    },
+    wrong: [
       ['[...ids, tip.id]', '[tip.id]', 'should be 10, but it is 15.'],
       [
         'if (ids.includes(tip.id)) return true;\n    const content = { total: total + tip.amount, ids: [...ids, tip.id]',
@@ -277,11 +372,6 @@ export const exercise3: Record<string, Answers> = {
         'should be 10, but it is 5.',
       ],
       ['await file.get()', 'file.get()', 'no `await` before your call to `get`'],
-      [
-        'if (ids.includes(tip.id)) return true;',
-        'if (ids.includes(tip.id)) return false;',
-        'A should return `true`, but it returned `false`.',
-      ],
       ['ids.includes', 'ids.join().includes', 'but it is 5.'],
       [
         'file.put(content, version)',
