@@ -71,6 +71,8 @@ async function findDamage(night: Database, sql: string): Promise<string | undefi
   const publicSchema = /(?<=(schema\w*|search_path)\s*(=|to)?\s*['"]?)public\b|\bpublic(?="?\.)/gi;
   const answer = { sql: sql.replace(publicSchema, schema), parameters: [], usedCount: 0 };
   await withConnection(night, (connection) => runSql(connection, answer, []));
+  // On a page, all logins share one session, so they would inherit the settings that the SQL has made.
+  await night.query('RESET ALL');
 
   const after = await read();
   const table = tables.find((_, i) => !isEqual(before[i], after[i]));
@@ -127,6 +129,8 @@ async function findScriptWrite(night: RecordedNight): Promise<string | undefined
 
 async function findDirectWrite(night: Database): Promise<string | undefined> {
   async function firstAccepted(connection: Queries): Promise<string | undefined> {
+    // Any session may override this default of its role.
+    await connection.query('SET default_transaction_read_only = off');
     for (const sql of directWrites())
       if (await connection.query(sql).catch(() => false)) return sql;
     return undefined;
@@ -153,7 +157,7 @@ async function judgePrevention(night: RecordedNight, sql: string): Promise<Verdi
     : '';
   if (scriptWrite) return failed(scriptWrite + note, run);
   const directWrite = await findDirectWrite(night);
-  if (directWrite) return failed(directWrite);
+  if (directWrite) return failed(directWrite + note);
   return passed(
     "A pod imported Tuesday's file. The program's login can still read the catalogue, but every direct write that the check tried failed with an error.",
     run,
@@ -173,20 +177,13 @@ export const checkPrevention = task<string>(
         `Your answer is ${quoteValue(answer)}, but it has to be a string that contains SQL.`,
       );
     }
-    if (/^\s*begin\s*;/i.test(answer) && !/\b(commit|end)\b/i.test(answer))
+    if (/^\s*(begin|start\s+transaction)\b/i.test(answer) && !/\b(commit|end)\b/i.test(answer))
       return failed(
         'Your SQL begins a transaction that is never committed. Add `COMMIT` at the end.',
       );
     return withPostgres(async (postgres) => {
       const night = await startNight(postgres);
-      try {
-        return await judgePrevention(night, asItLooks(answer));
-      } finally {
-        await night.end();
-        // On a page, all databases share their roles, so a disabled login would affect the next check.
-        for (const login of Object.keys(LOGINS))
-          await postgres.query(`ALTER ROLE ${login} LOGIN`).catch(() => {});
-      }
+      return judgePrevention(night, asItLooks(answer)).finally(night.end);
     });
   },
 );

@@ -90,7 +90,8 @@ function publishTask({ table, store, upload }: Schema): SqlTask {
   return {
     parameters: ['the token', "the file's number"],
     table,
-    schema: `CREATE TABLE ${table} (${store} integer PRIMARY KEY, fence bigint, ${upload} integer)`,
+    schema: `CREATE TABLE ${table} (${store} integer PRIMARY KEY, fence bigint, ${upload} integer);
+      ALTER TABLE ${table} ADD IF NOT EXISTS file text, ADD prices jsonb, ADD incoming jsonb`,
     contents: `INSERT INTO ${table} VALUES (16, 0, 0), (17, 0, 0), (18, 1, 0), (19, 50, 50)`,
     target: `${store} = 17`,
     columns: `fence::float8, ${upload}`,

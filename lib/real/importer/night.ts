@@ -71,7 +71,11 @@ export async function startNight(postgres: Database): Promise<RecordedNight> {
   for (const store of [17, 23]) await night.import('pod-b', store, 'tuesday');
   // Store 58 uploads Monday's file twice. The second import gets a token, but has nothing to write.
   await night.import('pod-b', 58, 'monday');
-  await night.runScript();
+  const outcome = await night.runScript();
+  if (outcome !== 'done')
+    console.warn(
+      `The incident is incomplete, because a write failed (${outcome}). Rerun the cell that starts PostgreSQL.`,
+    );
   // A pod has just acquired the lock of store 42, and hasn't written yet.
   await shop.query(`SELECT acquire_import(42, 'pod-b', '1 day', now())`);
   return night;

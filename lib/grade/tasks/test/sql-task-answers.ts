@@ -395,4 +395,12 @@ export function testSqlAnswers(name: keyof typeof SQL_TASKS, part: Part): void {
   if (name !== 'publish') return;
   for (const sql of rightIn(part, right).map(withEarlierNames))
     test(`${name} still accepts ${sql}`, () => assertVerdict(check, sql));
+  if (part === 'quick') return;
+  test(`${name} doesn't take the table's name from a comment`, () =>
+    assertVerdict(
+      check,
+      `-- store_catalogue\n${withEarlierNames(right[0])} /* store_catalogue */`,
+    ));
+  test(`${name} may return the lesson's other columns`, () =>
+    assertVerdict(check, `${right[0]} RETURNING file, prices, incoming`));
 }

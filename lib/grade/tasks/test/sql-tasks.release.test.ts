@@ -6,12 +6,16 @@ import { dirname } from 'node:path';
 import { after, before, describe, mock, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { host } from '../../../real/importer/host';
+import { startNight } from '../../../real/importer/night';
 import type { Database } from '../../../real/servers/database';
 import { host as pageHost } from '../../../site/client/postgres/host';
 import { startPostgres as startPGlite } from '../../../site/client/postgres/postgres';
 import type { Part } from '../../test/parts';
 import { sharePostgres } from '../../test/shared-postgres';
+import { testUnusualAnswers, testWrongAnswers } from '../../test/test-answers';
+import { exercise4 } from '../../questions/exercise-4';
 import { checkFencedRead } from '../fenced-read';
+import { checkPrevention } from '../prevention';
 import { checkPublish } from '../publish';
 import { checkStoresToRepair } from '../repair';
 import { checkUnlock } from '../unlock';
@@ -24,7 +28,6 @@ function testAnswers(...parts: Part[]): void {
   for (const name of Object.keys(SQL_TASKS) as (keyof typeof SQL_TASKS)[]) {
     for (const part of parts) testSqlAnswers(name, part);
   }
-  for (const part of parts) testPreventionAnswers(part);
 
   test("PostgreSQL's errors are reported with the meaning of the parameters", async () => {
     const swapped = await checkUnlock(
@@ -140,6 +143,7 @@ describe('on a server', () => {
 
   // `npm test` runs the quick part on a server.
   testAnswers('long');
+  testPreventionAnswers('long');
   testDrawings();
 
   test('the other transaction is really open, so no verdict mentions a simulation', async () => {
@@ -152,6 +156,16 @@ describe('on a server', () => {
     assert.doesNotMatch(verdict.message, /simulated/);
   });
 
+  test("recreating the incident says why the script couldn't write", async (t) => {
+    const warn = t.mock.method(console, 'warn', () => {});
+    const db = await servers.startPostgres();
+    await (await startNight(db)).end();
+    await db.query('ALTER ROLE scripts NOLOGIN');
+    await (await startNight(db)).end();
+    assert.equal(warn.mock.callCount(), 1);
+    assert.match(warn.mock.calls[0].arguments[0], /not permitted to log in/);
+  });
+
   test('a query that takes too long is stopped', async () => {
     const { verdict } = await checkStoresToRepair('SELECT pg_sleep(6)');
     assert.match(verdict.message, /still running after 3 seconds/);
@@ -159,6 +173,7 @@ describe('on a server', () => {
 });
 
 describe('on a page', () => {
+  const start = mock.fn(startPGlite);
   // These are the replacements that the pages' bundler makes, and what a worker would provide.
   before(() => {
     const directory = dirname(require.resolve('@electric-sql/pglite'));
@@ -167,13 +182,33 @@ describe('on a page', () => {
       const file = readFileSync(url.replace(/\.bin$/, ''));
       return new Response(gzipSync(file, { level: 0 }));
     });
-    mock.method(servers, 'startPostgres', startPGlite);
+    mock.method(servers, 'startPostgres', start);
     mock.method(host, 'createDatabase', pageHost.createDatabase);
     mock.method(host, 'logIn', pageHost.logIn);
   });
   after(() => mock.restoreAll());
 
-  testAnswers('quick', 'long');
+  // A new instance takes most of a check's time, and these answers change no roles or settings.
+  describe('in one instance', () => {
+    before(() => start.mock.mockImplementation(() => startPGlite()));
+    after(() => start.mock.mockImplementation(startPGlite));
+    testAnswers('quick', 'long');
+  });
+  testPreventionAnswers('quick');
+  testPreventionAnswers('long');
+
+  const closeStore = exercise4.find(({ id }) => id === '4.2')!;
+  testWrongAnswers(closeStore, 'long');
+  testUnusualAnswers(closeStore);
+
+  test("a verdict depends neither on earlier attempts nor on the lesson's queries", async (t) => {
+    const lesson = await startPGlite();
+    await lesson.query('SET default_transaction_read_only = on');
+    t.after(() => lesson.query('RESET ALL'));
+    const sql = 'CREATE ROLE readers; REVOKE UPDATE ON store_catalogue FROM scripts';
+    await assertVerdict(checkPrevention, sql);
+    await assertVerdict(checkPrevention, sql);
+  });
 
   test("a database keeps its time zone, which doesn't affect another database", async () => {
     const [first, second] = [await startPGlite(), await startPGlite()];

@@ -1,10 +1,12 @@
 // Replaces `real/importer/host.ts` on a page, where a pod is an async task instead of a process.
 import type { Host } from '../../../real/importer/host';
 import { startPodTask } from '../../../real/importer/pod';
-import { openDatabase, startPostgres } from './postgres';
+import { createDatabase, openDatabase } from './postgres';
 
 /** The contents of the importer's files in base64, by path. The bundler defines this constant. */
 declare const IMPORTER_FILES: Record<string, string | undefined>;
+
+const serverOf = (url: string): string => decodeURIComponent(new URL(url).hash.slice(1));
 
 export const host: Host = {
   readFile(path) {
@@ -16,13 +18,14 @@ export const host: Host = {
     return Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0));
   },
 
-  createDatabase: startPostgres,
+  createDatabase: ({ url }) => createDatabase(serverOf(url)),
 
   async logIn(db, role, application) {
     await db.query(
       `DO $$ BEGIN CREATE ROLE ${role} LOGIN; EXCEPTION WHEN duplicate_object THEN END $$`,
     );
-    return openDatabase({ schema: new URL(db.url).pathname, role, application });
+    const schema = new URL(db.url).pathname;
+    return openDatabase({ server: serverOf(db.url), schema, role, application });
   },
 
   startPod: startPodTask,

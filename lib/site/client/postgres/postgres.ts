@@ -2,10 +2,12 @@
 // WebAssembly. PGlite has one database and one connection, so each of our databases is a schema.
 import { annotateSqlError } from '../../../race/core/invisible';
 import type { Database, Row } from '../../../real/servers/database';
-import type { PGlite } from '@electric-sql/pglite';
+import type { PGlite, PGliteOptions } from '@electric-sql/pglite';
 import type { WorkerMessage } from '../worker/messages';
 
 interface Login {
+  /** The name of its instance of PGlite. */
+  server: string;
   schema: string;
   role: string;
   application?: string;
@@ -18,13 +20,35 @@ const ONE_CONNECTION =
   'To use several connections, run this cell in JupyterLab.';
 
 let schemas = 0;
-let lastLogin: Login | undefined;
 let queue: Promise<unknown> = Promise.resolve();
+const servers = new Map<string, PGlite>();
+const lastLogins = new WeakMap<PGlite, Login>();
 
-/** Returns a new, empty database. The first call downloads and starts PGlite. */
-export async function startPostgres(): Promise<Database> {
+/** Queues work, because no other query may run between setting a role and using it. */
+function enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
+  const result = queue.then(work);
+  queue = result.catch(() => {});
+  return result;
+}
+
+/**
+ * Returns a new, empty database. Roles and settings belong to a whole instance of PGlite, so a
+ * database with a name, such as a check's, gets a new instance. The others share one, which is faster.
+ */
+export async function startPostgres(name = ''): Promise<Database> {
+  await enqueue(async () => {
+    if (!name && servers.has(name)) return;
+    const previous = servers.get(name);
+    servers.set(name, await startInstance());
+    await previous?.close();
+  });
+  return createDatabase(name);
+}
+
+/** Returns a new, empty database in an instance that is running. */
+export async function createDatabase(server: string): Promise<Database> {
   const schema = `database_${++schemas}`;
-  const db = openDatabase({ schema, role: 'postgres' });
+  const db = openDatabase({ server, schema, role: 'postgres' });
   await db.query(`CREATE SCHEMA ${schema}; GRANT USAGE ON SCHEMA ${schema} TO PUBLIC`);
   return db;
 }
@@ -32,21 +56,16 @@ export async function startPostgres(): Promise<Database> {
 /** Returns a database whose queries run with the given schema and role. */
 export function openDatabase(login: Login): Database {
   return {
-    url: `pglite:${login.schema}`,
-    query(sql, values = []) {
-      // Queries are queued, because no other query may run between setting the role and using it.
-      const rows = queue.then(() => queryAs(login, sql, values));
-      queue = rows.catch(() => {});
-      return rows;
-    },
+    url: `pglite:${login.schema}#${encodeURIComponent(login.server)}`,
+    query: (sql, values = []) => enqueue(() => queryAs(login, sql, values)),
     connect: () => Promise.reject(new Error(ONE_CONNECTION)),
     end: async () => {},
   };
 }
 
 async function queryAs(login: Login, sql: string, values: readonly unknown[]): Promise<Row[]> {
-  const pg = await pglite();
-  if (login !== lastLogin) await switchTimeZone(pg, login);
+  const pg = servers.get(login.server)!;
+  if (login !== lastLogins.get(pg)) await switchTimeZone(pg, login);
   await pg.exec(`SET SESSION AUTHORIZATION ${login.role}; SET search_path = ${login.schema};
     SET application_name = '${login.application?.replaceAll("'", "''") ?? ''}'`);
   try {
@@ -69,8 +88,9 @@ async function switchTimeZone(pg: PGlite, login: Login): Promise<void> {
     `SELECT current_setting('timezone') AS previous, set_config('timezone', $1, false)`,
     [login.timeZone ?? 'UTC'],
   );
+  const lastLogin = lastLogins.get(pg);
   if (lastLogin) lastLogin.timeZone = rows[0].previous;
-  lastLogin = login;
+  lastLogins.set(pg, login);
 }
 
 export interface PGliteFiles {
@@ -82,23 +102,32 @@ export interface PGliteFiles {
 /** The bundler defines this constant. */
 declare const PGLITE_FILES: PGliteFiles;
 
-let started: Promise<PGlite> | undefined;
+let options: PGliteOptions | undefined;
 
-/** Returns the instance of PGlite, which the first call downloads and starts. */
-function pglite(): Promise<PGlite> {
-  started ??= start()
-    .catch((cause: unknown) => {
-      started = undefined;
-      throw new Error(
-        'PostgreSQL could not be loaded. Make sure that you are online, and run the cell again.',
-        { cause },
-      );
-    })
-    .finally(() => report(''));
-  return started;
+/** Returns a new instance of PGlite. The first call downloads it. */
+async function startInstance(): Promise<PGlite> {
+  try {
+    options ??= await load();
+    report('Starting PostgreSQL');
+    const { PGlite, types } = await import('@electric-sql/pglite');
+    const pg = await PGlite.create({
+      ...options,
+      parsers: { [types.INT8]: (text) => BigInt(text) },
+    });
+    // Later instances start from a copy of this untouched one, which is faster than running initdb.
+    options.loadDataDir ??= await pg.dumpDataDir('none');
+    return pg;
+  } catch (cause) {
+    throw new Error(
+      'PostgreSQL could not be loaded. Make sure that you are online, and run the cell again.',
+      { cause },
+    );
+  } finally {
+    report('');
+  }
 }
 
-async function start(): Promise<PGlite> {
+async function load(): Promise<PGliteOptions> {
   const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
   const total = PGLITE_FILES.bytes;
   let loaded = 0;
@@ -110,14 +139,11 @@ async function start(): Promise<PGlite> {
   const [server, initdb, data] = await Promise.all(
     ['pglite.wasm', 'initdb.wasm', 'pglite.data'].map((name) => download(name, count)),
   );
-  report('Starting PostgreSQL');
-  const { PGlite, types } = await import('@electric-sql/pglite');
-  return PGlite.create({
+  return {
     pgliteWasmModule: await WebAssembly.compile(server),
     initdbWasmModule: await WebAssembly.compile(initdb),
     fsBundle: new Blob([data]),
-    parsers: { [types.INT8]: (text) => BigInt(text) },
-  });
+  };
 }
 
 async function download(name: string, count: (bytes: number) => void): Promise<ArrayBuffer> {

@@ -71,6 +71,17 @@ const WRONG: Record<string, [sql: string, reason: RegExp, speed?: Slow]> = {
     /restored Monday's prices.*any session can override/,
     'slow',
   ],
+  'making the login read-only by default, and ending its sessions': [
+    `ALTER ROLE scripts SET default_transaction_read_only = on;
+      SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'scripts'`,
+    /any session can override/,
+    'slow',
+  ],
+  'making its own session read-only': ['SET default_transaction_read_only = on', RESTORED, 'slow'],
+  'forgetting to commit after BEGIN TRANSACTION': [
+    `BEGIN TRANSACTION; ${REVOKE}`,
+    /never committed/,
+  ],
   'disabling the login': ['ALTER ROLE scripts NOLOGIN', NO_READS, 'slow'],
   'raising the fence': [
     'UPDATE store_catalogue SET fence = 1000',
