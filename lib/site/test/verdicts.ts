@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Locator, Page, Route } from 'playwright-core';
+import { questions } from '../../grade/questions';
+import { modelOf } from '../../grade/test/test-answers';
 import { tasksOf } from '../../test/lessons/cells';
 import { code, openFixture } from './fixture';
 import { BASE, button, cellOf, idle, run, type Site, textOf, type, withoutTypes } from './site';
@@ -162,6 +164,26 @@ export function testVerdicts(site: Site): void {
     assert.ok(box.y - above.y - above.height < 30, 'The error is directly below the code.');
     assert.ok(box.y >= 0, 'The error is on the screen.');
     assert.equal(await error.evaluate((each) => getComputedStyle(each).color), 'rgb(192, 48, 31)');
+  });
+
+  test('Check brings its verdict into view, whether the result grows or shrinks', async () => {
+    const viewport = { width: 1_280, height: 720 };
+    const page = await withoutTypes(
+      await site.open('exercises/2-a-conditional-write.html', { viewport }),
+    );
+    const check = page.locator('[data-question="2.8"]');
+    const right = modelOf(questions.find(({ id }) => id === '2.8')!);
+    const wrong = right.replace('this.askedMs +', 'this.clock.nowMs() +');
+    for (const [source, head] of [
+      [wrong, 'Not yet.'],
+      [right, 'Right.'],
+    ]) {
+      await type(page.locator('[data-answers="2.8"]'), source);
+      await button(check, 'Check').evaluate((each) => each.scrollIntoView({ block: 'start' }));
+      await run(check);
+      const { y } = (await check.locator('.result').getByText(head).boundingBox())!;
+      assert.ok(y >= 0 && y < viewport.height, `"${head}" is at ${y}.`);
+    }
   });
 
   test('after a type error, a task and a puzzle ask for a fix instead of only a run', async () => {

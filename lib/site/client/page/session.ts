@@ -191,6 +191,9 @@ export class Session {
     clearInterval(ticker);
     target.showIdle();
     // Run is below the result, which may be taller than the window, and an error is above it.
+    const followsAnswer = target.question && this.requested?.index === target.index - 1;
+    if (followsAnswer || (target === this.requested && (target.question || target.isTask)))
+      target.part('result').querySelector('p')?.scrollIntoView({ block: 'nearest' });
     if (target === this.requested) target.part('error').scrollIntoView({ block: 'nearest' });
     if (this.sent.get(target) === 'all') target.confirmRun();
     target.section.ariaBusy = String(this.wanted.has(target));
