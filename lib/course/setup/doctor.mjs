@@ -31,6 +31,7 @@ import { parseNotebook } from '../update/notebook.mjs';
  * @property {string} found
  * @property {string} [mend] how to fix it
  * @property {string[]} [blocks] the numbers of the notebooks that can't run until it is fixed
+ * @property {string[]} [awaitingDownload] the numbers of the notebooks that first have to download it
  */
 /** @typedef {{ number: string, kind: string, file: string, programs?: string[], simulatesRedisTime?: boolean }} Entry */
 
@@ -74,6 +75,10 @@ function conclusion(checks, isTried) {
     return "JupyterLab and the kernel weren't tested, because lib has to be compiled first. Run npm start, and then run this command again.";
   }
   const blocked = checks.flatMap(({ blocks = [] }) => blocks);
+  const waiting = checks.flatMap(({ awaitingDownload = [] }) => awaitingDownload);
+  if (blocked.length === 0 && waiting.length > 0) {
+    return `JupyterLab and the kernel work, but ${namesOf(waiting)} can run only if a server's download succeeds. To try it now, run npm run offline.`;
+  }
   if (blocked.length === 0) return 'The course can run.';
   return `JupyterLab and the kernel work, but ${namesOf(blocked)} can't run yet. The notes above say why.`;
 }
@@ -215,6 +220,7 @@ async function server(name, isDownloadable, shared) {
   const blocking = (/** @type {string} */ fault, /** @type {string} */ fix, blocks = users) => ({
     ...finding(name, false, fix, `${fault}, so ${download || `${namesOf(blocks)} can't run`}`),
     blocks: download ? [] : blocks,
+    ...(download && { awaitingDownload: blocks }),
   });
   if (!path) return blocking('not installed', howToGet(name));
   const failure = await tryServer(name, shared);

@@ -26,10 +26,10 @@ test("a JupyterLab that can't write its files is a fault", (t) => {
   assert.equal(status, 1);
 });
 
-test("a server that the course will download doesn't block its lessons", () => {
+test("a missing server's lessons depend on its download, unless it is never downloaded", () => {
   const hide = `import fs from 'node:fs';
     const { existsSync } = fs;
-    fs.existsSync = (path) => !/bin\\/postgres$/.test(path) && existsSync(path);`;
+    fs.existsSync = (path) => !/(bin\\/postgres|zookeeper.jar)$/.test(path) && existsSync(path);`;
   const { stdout } = doctorWith({
     NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(hide)}`,
   });
@@ -37,5 +37,7 @@ test("a server that the course will download doesn't block its lessons", () => {
     stdout,
     /^note +postgres +not installed, so the course will download it for lessons 05, /m,
   );
-  assert.match(stdout, /^The course can run\.$/m);
+  assert.match(stdout, /^note +zookeeper +not installed, so some cells .* a recorded result/m);
+  assert.match(stdout, /work, but lessons 05, .* can run only if a server's download succeeds/);
+  assert.doesNotMatch(stdout, /The course can run/);
 });
