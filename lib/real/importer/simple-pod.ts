@@ -48,5 +48,9 @@ async function main(): Promise<void> {
 }
 
 main()
-  .catch((error: Error) => process.send?.({ outcome: error.message }))
+  .catch((error: Error) => {
+    console.error(error);
+    process.exitCode = 1;
+    process.send?.({ outcome: error.message });
+  })
   .finally(() => db.end());

@@ -1,5 +1,6 @@
 // Runs the experiments that need real servers or processes.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { startKernel } from '../../kernel/test/kernel';
@@ -64,3 +65,32 @@ for (const [name, [from, to, error]] of Object.entries(BREAKAGES)) {
     },
   );
 }
+
+test(
+  "lesson 14's test shows why a pod has ended",
+  needsAll(needsShipped([IMPORTER]), needsOfNotebook(IMPORTER)),
+  async (t) => {
+    const kernel = await startKernel({ folder: resolve('notebooks') });
+    t.after(kernel.close);
+    const cells = cellsOf(readNotebook(IMPORTER));
+    const run = (id: string) =>
+      kernel.runCell(
+        id,
+        cells.find((cell) => cell.id === id)!.source.replace('simple-pod', 'no-pod'),
+      );
+    await run('ts-start-postgres');
+    await run('ts-fenced-catalogue');
+    assert.match(
+      (await run('ts-freeze-test')).output,
+      /Cannot find module[^]*ended without sending a message/,
+    );
+  },
+);
+
+test("lesson 14's pod reports an error when it runs on its own", () => {
+  const env = { PGHOST: resolve('no-such-directory') };
+  const pod = 'lib/dist/real/importer/simple-pod.js';
+  const { status, stderr } = spawnSync(process.execPath, [pod, '{}'], { env, encoding: 'utf8' });
+  assert.match(stderr, /Error: connect/);
+  assert.equal(status, 1);
+});
