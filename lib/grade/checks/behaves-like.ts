@@ -107,14 +107,16 @@ const SHARED_STATE =
  */
 function* sequences(Reference: unknown, { start, calls, maxCalls }: CallSequences) {
   let longest = [[start]];
+  const withResult = new Set<string>();
   for (let length = 1; length <= maxCalls; length += 1) {
-    const longer = longest.flatMap((lines) => calls.map((call) => [...lines, call]));
+    // Most sequences have the greatest length, and a final call without a result would reveal nothing.
+    const next = calls.filter((call) => length < maxCalls || withResult.has(call));
+    const longer = longest.flatMap((lines) => next.map((call) => [...lines, call]));
     longest = [];
     for (const lines of longer) {
       const [expected] = runSequence(Reference, lines, [CLOCK_STARTS_MS[0]]);
       if (expected.some((result) => result instanceof Thrown)) continue;
-      // A final call without a result can't reveal a difference, and most sequences have this length.
-      if (length === maxCalls && expected.at(-1) === undefined) continue;
+      if (expected.at(-1) !== undefined) withResult.add(lines.at(-1)!);
       longest.push(lines);
       yield { lines, expected };
     }
