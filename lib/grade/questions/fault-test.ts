@@ -4,7 +4,6 @@ import { FREEZE_POINTS, type FreezePoint } from '../../real/importer/import-file
 import { openImporterTest } from '../../real/importer/importer-test';
 import {
   type brokenImporters,
-  type ImporterName,
   importers,
   type rightImporters,
 } from '../../real/importer/importers';
@@ -19,6 +18,7 @@ import { failed, passed, type Verdict } from '../checks/question';
 import { runWithTimeout } from './test-timeout';
 
 type FaultTest = (test: ImporterTest) => unknown;
+type ImporterName = keyof typeof importers;
 type CorrectName = keyof typeof rightImporters;
 type BrokenName = Exclude<ImporterName, CorrectName>;
 

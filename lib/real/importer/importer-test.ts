@@ -1,7 +1,7 @@
 import type { Database, Row } from '../servers/database';
 import { host } from './host';
 import { FREEZE_POINTS, type FreezePoint } from './import-file';
-import type { ImporterName } from './importers';
+import type { importers } from './importers';
 import type { Pod } from './pod';
 import { type Day, readPriceFile } from './price-file';
 import { createShop } from './shop';
@@ -25,7 +25,7 @@ export interface ImporterTest {
 /** Prepares a fault test of an importer, in a new database. Call `end` afterwards to stop all of its pods. */
 export async function openImporterTest(
   postgres: Database,
-  importer: ImporterName = 'compares tokens and files',
+  importer: keyof typeof importers = 'compares tokens and files',
 ): Promise<{ test: ImporterTest; end(): Promise<void> }> {
   const shop = await createShop(postgres, importer);
   await shop.query('DELETE FROM import_lock WHERE store_id <> $1', [STORE]);

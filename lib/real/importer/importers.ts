@@ -120,10 +120,14 @@ export const brokenImporters = {
 
 /** All correct and broken importers, by name. */
 export const importers = { ...rightImporters, ...brokenImporters };
-export type ImporterName = keyof typeof importers;
+/** This public type gains no members, because a program may list them all. */
+export type ImporterName = Exclude<
+  keyof typeof importers,
+  'a rejected batch is still staged' | 'a successful import is reported as rejected'
+>;
 
 /** Returns the importer with this name. If a learner has mistyped it, the error lists the valid names. */
-export function importerNamed(name: ImporterName): Importer {
+export function importerNamed(name: keyof typeof importers): Importer {
   if (Object.hasOwn(importers, name)) return importers[name];
   const names = Object.keys(importers).join('\n');
   throw new Error(

@@ -9,7 +9,7 @@ import {
   createPodContext,
   type PriceFile,
 } from './import-file';
-import { type ImporterName, importerNamed } from './importers';
+import { type importers, importerNamed } from './importers';
 import { signal } from './signal';
 
 /** The settings with which a pod starts. */
@@ -21,7 +21,7 @@ export interface PodSettings {
   freezeAt?: FreezePoint;
   /** How far the pod's clock is ahead of the real time. */
   clockMs: number;
-  importer: ImporterName;
+  importer: keyof typeof importers;
 }
 
 /** A request that a pod made, and the database's reply. */

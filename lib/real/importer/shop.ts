@@ -1,6 +1,6 @@
 import type { Database } from '../servers/database';
 import { host } from './host';
-import { type Importer, type ImporterName, importerNamed } from './importers';
+import { type Importer, type importers, importerNamed } from './importers';
 
 /** A database with `importer.sql` in it. */
 export interface Shop extends Database {
@@ -11,7 +11,7 @@ export interface Shop extends Database {
 /** Creates a new database for an importer, with a lock and a catalogue for the stores 1 to 100. */
 export async function createShop(
   postgres: Database,
-  importer: ImporterName = 'compares tokens and files',
+  importer: keyof typeof importers = 'compares tokens and files',
 ): Promise<Shop> {
   const sql = sqlOf(importerNamed(importer));
   const db = await host.createDatabase(postgres);
@@ -25,7 +25,10 @@ export async function createShop(
 }
 
 /** Replaces a shop's `write_prices` with that of another importer, and keeps its data. */
-export async function replaceWritePrices(shop: Shop, importer: ImporterName): Promise<void> {
+export async function replaceWritePrices(
+  shop: Shop,
+  importer: keyof typeof importers,
+): Promise<void> {
   const definition = /FUNCTION write_prices\(.*?END \$\$;/s.exec(sqlOf(importerNamed(importer)));
   if (!definition)
     throw new Error(
