@@ -29,7 +29,7 @@ test(
       assert.deepEqual(texts, [
         '✗ Property "no update is lost" was violated at the end of the run in 108 of 560 orderings. The shortest counterexample is AAPBBAB:',
         '✓ Property "no update is lost" held at the end of all 560 orderings.',
-        '✗ Not yet. This ordering loses an update, but a client pauses between its read and its write, as in scenario 3. Move the pause to another point in the run.',
+        '✗ Not yet. This ordering loses an update, but a client pauses between its read and its write, as in scenario 3. A `P` delays every client, even if the diagram draws it for only one of them. Move the pause to another point in the run.',
       ]);
     } finally {
       await browser.close();
