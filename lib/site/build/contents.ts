@@ -22,7 +22,7 @@ ${opening(core[0])}
 <p>You choose the order of the steps, and try to make a design fail. The first level takes two minutes, and the last chapter recreates bugs in real systems, one of which caused an outage at AWS.</p>
 <p class="begin"><a class="to-game" href="play.html">Play the scheduler</a></p>
 <h2>Core course</h2>
-<p>The lessons show how fencing tokens and conditional writes protect your data when a lock fails. In most of them you can edit the code and run it in your browser. You need to know JavaScript, including <code>async</code> and <code>await</code>, and basic SQL. If you have about two and a half hours, read the lessons whose numbers are <mark>highlighted</mark>.</p>
+<p>The lessons show how fencing tokens and conditional writes protect your data when a lock fails. In most of them you can edit the code and run it in your browser. You need to know JavaScript, including <code translate="no">async</code> and <code translate="no">await</code>, and basic SQL. If you have about two and a half hours, read the lessons whose numbers are <mark>highlighted</mark>.</p>
 <div role="search"><input id="search" type="search" placeholder="Search the course" aria-label="Search the course"><div class="hits" aria-live="polite"></div></div>
 ${core.map((notebook) => sectionHeading(notebook) + row(notebook)).join('\n')}
 ${optional.length > 0 ? OPTIONAL_HEADING : ''}
