@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { button, cellOf, type Site, textOf, type } from './site';
+import { button, cellOf, type Site, textOf, type, withoutTypes } from './site';
 
 const EXERCISE = 'exercises/1-what-the-storage-refused.html';
 
@@ -20,6 +20,21 @@ export function testEditor(site: Site): void {
     await cell.locator('.cm-focused').waitFor();
     await page.keyboard.type('o\n');
     assert.equal(await textOf(cell), `// one\n// two\n${stub}`);
+  });
+
+  test('a whole answer keeps its indentation, even if the parser runs out of time', async () => {
+    const page = await withoutTypes(await site.open(EXERCISE));
+    const cell = cellOf(page, 'ts-answer');
+    // CodeMirror reads the clock after each step of its parser, and stops after 20 ms.
+    for (let steps = 1; steps <= 20; steps++) {
+      await page.evaluate((stepMs) => {
+        let now = Date.now();
+        Date.now = () => (now += stepMs);
+      }, 20.1 / steps);
+      const answer = `class Account${steps} {\n  read() {}\n}`;
+      await type(cell, answer);
+      assert.equal(await textOf(cell), answer);
+    }
   });
 
   test('the editor indents, comments, undoes, completes, explains and marks errors', async () => {

@@ -102,11 +102,20 @@ export async function withoutTypes(page: Page): Promise<Page> {
   return page;
 }
 
-/** Replaces a cell's text, in the editor. */
+/**
+ * Replaces a cell's text by pasting. The editor would treat `insertText` as one keystroke, and indent
+ * its last line, with a result that depends on how much of the text it can parse in 20 ms.
+ */
 export async function type(cell: Locator, text: string): Promise<void> {
   await cell.getByRole('textbox').click();
-  await cell.locator('.cm-content').press('ControlOrMeta+a');
-  await cell.page().keyboard.insertText(text);
+  const editor = cell.locator('.cm-content');
+  await editor.press('ControlOrMeta+a');
+  await editor.evaluate((node, pasted) => {
+    const { ClipboardEvent, DataTransfer } = node.ownerDocument.defaultView!;
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', pasted);
+    node.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+  }, text);
 }
 
 export async function textOf(cell: Locator): Promise<string> {
