@@ -20,6 +20,7 @@ export const RELEASES = {
   '1.4.0': '524344d',
   '1.5.0': 'b00ef77',
   '1.6.0': 'f0a22ba',
+  '1.7.0': '222b6db',
 };
 
 const COMMITS = Object.values(RELEASES);
