@@ -66,7 +66,7 @@ export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture)
   );
   const { leases, lost } = leasesOf(rows);
   return {
-    rows: rows.map((row, index) => ({ ...row, late: row.late ?? isLate(row, index, leases) })),
+    rows: rows.map((row, index) => ({ ...row, late: isLate(row, index, leases) })),
     lanes,
     clients,
     bars: [
@@ -85,7 +85,9 @@ export function diagramOf({ rows, lanes: given = [], servers = [] }: RunPicture)
 }
 
 /** Returns whether a row is a request from a client whose latest lease has expired, and that has no other. */
-function isLate({ who, to }: TraceRow, index: number, leases: Bar[]): boolean {
+function isLate({ who, to, step, late }: TraceRow, index: number, leases: Bar[]): boolean {
+  // The simulator's `late` covers only storage, so it is false for every step that goes to the lock.
+  if (late || (late === false && !(step && to === 'lock'))) return late;
   const own = leases.filter(({ holder, from }) => holder === who && from <= index);
   return Boolean(to) && own.at(-1)?.expiredMs !== undefined && own.every((bar) => bar.to < index);
 }

@@ -4,6 +4,8 @@ import { test } from 'node:test';
 import type { RaceStep } from '../../../race/browser';
 import { drawSteps } from '../../../show/race';
 import type { Shown } from '../../../show/shown';
+import { timeline } from '../../../show/timeline';
+import { runOrdering } from '../../../sim/account';
 import { drawBonus } from '../bonus/check';
 import { lockOf } from '../fenced-job/bank';
 import { excerptWithMark } from '../fenced-job/drawing';
@@ -12,7 +14,7 @@ import { RIGHT } from './answers/bonus';
 
 /** Returns the receiver of each dashed arrow. */
 const dashedIn = ({ html }: Shown): string[] =>
-  html.match(/(?<=alt="to )\w+(?=, sent after the lease)/g) ?? [];
+  html.match(/(?<=alt="to )\w+(?=[^"]*, sent after the lease)/g) ?? [];
 
 const request = (atMs: number, more?: Partial<RaceStep>): RaceStep => ({
   kind: 'request',
@@ -50,4 +52,13 @@ test("the tasks' diagrams dash the requests of a client that resumes after a pau
     (await lock.acquire(me)) ? counter.increment() : null,
   );
   assert.deepEqual(dashedIn(checked), ['counter']);
+});
+
+test("the simulator's diagrams dash a late request to the lock service too", () => {
+  const steps = ['acquire', 'read', 'renew', 'write'] as const;
+  const dashed = (ordering: string) =>
+    dashedIn(timeline(runOrdering(ordering, { storage: 'NONE', steps })));
+  assert.deepEqual(dashed('AAAABBBB'), []);
+  assert.deepEqual(dashed('AAPBBBBA'), ['lock']);
+  assert.deepEqual(dashed('AAAPBBBBA'), ['storage']);
 });
