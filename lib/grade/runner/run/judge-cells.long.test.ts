@@ -83,3 +83,23 @@ test('whatever a cell or an answer does costs only its own question', async () =
   assert.match(said[5], /^failed in 6: .*SyntaxError: line 1/);
   assert.match(said[6], /^passed/);
 });
+
+test('a mistyped cell that exits or hangs costs no other answer its pass', async () => {
+  const said = await judged(
+    [
+      'process.exit(); const scenario1: string = 1;',
+      'const scenario2: string = 1; for (;;);',
+      "const myOrdering: number = 'APABBAB';",
+      RIGHT,
+    ],
+    2_000,
+  );
+  for (const each of said.slice(0, 2)) assert.match(each, /^failed.*not assignable/);
+  assert.match(said[4], /^passed in 3: .*type error/);
+  assert.match(said[6], /^passed in 4(?!.*type error)/);
+});
+
+test("a mistyped cell that kills its process doesn't prevent a grade", async () => {
+  const said = await judged(["const n: number = process.kill(process.pid, 'SIGKILL');", RIGHT]);
+  assert.match(said[6], /^passed/);
+});
