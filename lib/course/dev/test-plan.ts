@@ -11,7 +11,7 @@ export const isForRelease = (file: string): boolean => file.endsWith('.release.t
 export const isUnit = (file: string): boolean => file.endsWith('.unit.test.ts');
 
 /** The numbers of the exercises whose solutions take so long to run that they are a long test. */
-export const SLOW_SOLUTIONS = ['2', '4'];
+export const SLOW_SOLUTIONS = ['2', '3', '4'];
 
 export interface Tally {
   passed: number;
@@ -118,7 +118,6 @@ export const SLOWEST = [
   'test/released.release',
   'tasks/test/quick-answers',
   'kernel/kernel.test',
-  'solutions/3-',
 ];
 
 /** Returns the jobs in the order in which they should start: the slowest first, and the unit tests last. */
