@@ -21,6 +21,7 @@ export const RELEASES = {
   '1.5.0': 'b00ef77',
   '1.6.0': 'f0a22ba',
   '1.7.0': '222b6db',
+  '1.8.0': 'c4b35bf',
 };
 
 const COMMITS = Object.values(RELEASES);
