@@ -17,7 +17,10 @@ export interface ManifestEntry {
   taskMinutes?: number;
   /** The number of its graded questions, or of its tasks and puzzles before "Going further". */
   checks?: number;
-  /** The names of those tasks' checks and of those puzzles, such as `checkToken` and `awsDns`, for the Course panel. */
+  /**
+   * The names of those tasks' checks and of those puzzles, such as `checkToken` and `awsDns`, for the Course panel.
+   * If a lesson loses its last task, keep an empty list, or the panel will count an answer that an update has kept.
+   */
   tasks?: string[];
   /** The name of each graded question's answer, by the question's id, for the Course panel. */
   answers?: Record<string, string>;

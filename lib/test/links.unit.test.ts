@@ -89,7 +89,7 @@ describe('the lessons and the manuals', needsShipped(), () => {
   test('the glossary is alphabetical, and each term occurs in the lesson that it links to', () => {
     const entries = markdownOf(SUMMARY)
       .split('## Glossary')[1]
-      .split('\n## ')[0]
+      .split('\n#')[0]
       .match(/^- .*$/gm)!;
     const terms = entries.map((entry) => entry.match(/\*\*.*?\*\*/g)!.map((term) => slug(term)));
     assert.deepEqual(

@@ -30,6 +30,14 @@ const REMOVED_CELLS: Record<string, string[]> = {
     'md-the-first-nine-grants-go-well-so-a-short',
     'ts-await-db-query-create-sequence-tokens',
   ],
+  // These cells are in lesson 23.
+  'notebooks/13-choosing.ipynb': [
+    'md-half-finished-job',
+    'ts-bad-bonus',
+    'md-task-bonus',
+    'ts-task-bonus',
+    'md-answer-bonus',
+  ],
   'notebooks/14-one-importer-per-store.ipynb': ['ts-const-shop-await-createshop-db'],
   'notebooks/16-races-from-the-field.ipynb': [
     'ts-explore-letters-e-1-t-1-r-1-start-leader',

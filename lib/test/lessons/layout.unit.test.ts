@@ -39,10 +39,10 @@ test(
     for (const { file } of lessons) {
       const cells = cellsOf(readNotebook(file));
       cells.forEach(({ id, source, hidesOutput }, i) => {
-        // The summary has no code, so its predictions have no result.
-        if (source.includes('**Right.**') && cells.some(({ isCode }) => isCode)) {
-          const result = cells.slice(i).find(({ isCode }) => isCode);
-          assert.ok(result?.hidesOutput, `The result after ${id} in ${file} is visible.`);
+        // A question that no code follows, as in the summary, has no result.
+        const result = cells.slice(i).find(({ isCode }) => isCode);
+        if (source.includes('**Right.**') && result) {
+          assert.ok(result.hidesOutput, `The result after ${id} in ${file} is visible.`);
         }
         // Only a first paragraph is hidden together with a folded result.
         if (hidesOutput) {

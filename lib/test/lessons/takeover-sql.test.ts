@@ -1,4 +1,4 @@
-// Runs the SQL that lesson 13 offers for copying, and follows the instructions in its comments.
+// Runs the SQL that lesson 23 offers for copying, and follows the instructions in its comments.
 import assert from 'node:assert/strict';
 import { execFileSync, fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,7 +12,7 @@ import { needsShipped } from '../shipped';
 import { cellsOf, readNotebook } from './cells';
 import { finish, type Listings, send, statements } from './takeover-worker';
 
-const LESSON = 'notebooks/13-choosing.ipynb';
+const LESSON = 'notebooks/23-taking-over-a-job.ipynb';
 
 const section = () =>
   cellsOf(readNotebook(LESSON))
@@ -20,7 +20,7 @@ const section = () =>
     .find((each) => each.startsWith('Going further: taking over a job'))!;
 const listings = () => section().match(/(?<=```sql\n).*?(?=```)/gs) as Listings;
 
-describe("lesson 13's SQL", needsAll(needsShipped([LESSON]), needsPostgres), () => {
+describe("lesson 23's SQL", needsAll(needsShipped([LESSON]), needsPostgres), () => {
   let db: Database;
   let a: Client;
   let b: Client;

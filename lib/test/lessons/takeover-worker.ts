@@ -1,4 +1,4 @@
-// A worker that follows lesson 13's instructions for its SQL. As a program, it freezes inside a batch.
+// A worker that follows lesson 23's instructions for its SQL. As a program, it freezes inside a batch.
 import { Client } from 'pg';
 
 /** The lesson's listings, which create a job, take it over and apply a batch. */

@@ -1,4 +1,4 @@
-// Tests what lesson 13's check draws and hints. Its table of answers tests the verdicts.
+// Tests what lesson 23's check draws and hints. Its table of answers tests the verdicts.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { stopTrackingPromises } from '../../../test/untracked-promises';
