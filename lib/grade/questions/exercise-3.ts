@@ -77,7 +77,7 @@ export const exercise3: Question[] = [
     ],
     check: picks('B', {
       A: 'The bank pays every transfer that it receives, so it would pay the same total twice. That is an incorrect outcome, and not just duplicated work.',
-      B: "Paying twice or missing a payout is an incorrect outcome, so this is a matter of correctness. If the day's row says whether it is closed, both operations can test that flag and make their change in one atomic step. The flag ensures that only one transfer is recorded. Sending that transfer to a real bank also needs an idempotency key.",
+      B: "Paying twice or missing a payout is an incorrect outcome, so this is a matter of correctness. If the day's row holds both the total and a flag that says whether the day is closed, both operations can test that flag and make their change in one atomic step. The flag ensures that only one transfer is recorded. Sending that transfer to a real bank also needs an idempotency key.",
       C: "This is a matter of correctness, but clocks can't enforce it, because the workers' clocks differ. One worker can close the day while another still records a payout, and two workers can both close it.",
       D: 'This is a matter of correctness, but a fencing token only stops a stale worker. The next lock holder has a higher token, so it can close the day again, and a payout that is recorded without the lock has no token at all.',
     }),

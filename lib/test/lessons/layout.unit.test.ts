@@ -17,6 +17,15 @@ test("lesson 14 lists the whole of its pod's program", needsShipped(), () => {
   assert.equal(listing, readFileSync('lib/real/importer/simple-pod.ts', 'utf8'));
 });
 
+test("lesson 14's excerpt of write_prices has the statements of the file", needsShipped(), () => {
+  const statements = (sql: string) => sql.replace(/--.*/g, '').replace(/\s+/g, ' ');
+  const cells = cellsOf(readNotebook('notebooks/14-one-importer-per-store.ipynb'));
+  const fold = /<code>write_prices<\/code><\/summary>.*?```sql\n(.*?)```/s;
+  const excerpt = statements(fold.exec(cells.map(({ source }) => source).join())?.[1] ?? '');
+  assert.match(excerpt, /fencedOut.*superseded.*incoming := '{}'/);
+  assert.ok(statements(readFileSync('lib/real/importer.sql', 'utf8')).includes(excerpt), excerpt);
+});
+
 test(
   'the manifest has a time for the task of exactly those lessons that have a task or a puzzle before "Going further"',
   needsShipped(),
