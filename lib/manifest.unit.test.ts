@@ -21,6 +21,14 @@ test("the manifest has the number and the names of each notebook's checks", need
   }
 });
 
+test("an answer to lesson 23's task that an update kept in lesson 13 doesn't count there", () => {
+  const lesson = manifest.find(({ number }) => number === '13')!;
+  assert.deepEqual(
+    checksOf(lesson, [{ cell_type: 'code', source: 'await checkBonus(payBonus)' }]),
+    [],
+  );
+});
+
 test('every notebook carries the format version', needsShipped(), () => {
   for (const file of NOTEBOOKS) {
     const { metadata } = JSON.parse(shipped(file));

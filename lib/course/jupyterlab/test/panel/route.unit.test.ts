@@ -19,7 +19,11 @@ const CASES: Record<string, { done: string; read?: string; next: string | undefi
   'the path without its tasks': { done: '00 01 02 06 08', read: '03 04 05 09', next: '11' },
   'the path with one extra lesson': { done: `${START} 06 08 09 10`, next: '11' },
   'the path after an early look at the summary': { done: `${START} 06 08 99`, next: '09' },
-  'the end of the path': { done: `${START} 06 08 09 11 13 22 99`, next: '1' },
+  'a path that was finished before lesson 23 existed': {
+    done: `${START} 06 08 09 11 13 22 99`,
+    next: '23',
+  },
+  'the end of the path': { done: `${START} 06 08 09 11 13 22 23 99`, next: '1' },
   'the full course': { done: `${START} 1 06 08`, next: '2' },
   'a postponed exercise': { done: `${START} 1 06 08 09`, next: '2' },
   'a finished course': { done: manifest.map(({ number }) => number).join(' '), next: undefined },
