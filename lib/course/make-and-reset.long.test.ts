@@ -236,3 +236,16 @@ test('a write that fails leaves the notebook whole, and one that works keeps a l
   assert.match(course.read('real'), /More text/);
   assert.match(course.sh('ls -l real'), /^-rw-------/);
 });
+
+test("make isn't stopped by a taken port, whatever the length of TMPDIR", (t) => {
+  for (const name of ['t', 'long'.repeat(30)]) {
+    const course = smallCourse(t);
+    Object.assign(course.env, {
+      NODE_OPTIONS: `--require "${resolve('lib/kernel/test/take-port.cjs')}"`,
+      PORT_MARKER: course.at('started').path,
+      TMPDIR: course.at(name).write({ file: '' }).path,
+    });
+    assert.match(course.run(PYTHON, MAKE, '01'), /1 passed, 0 failed/);
+    assert.ok(course.has('started'));
+  }
+});

@@ -22,6 +22,7 @@ from needs import prepare_programs, reason_not_to_run, reason_to_skip
 from notebooks import committed, find, is_unedited, read_notebook, replace_keeping_copy, stamped, text_of, write
 from progress import drop_progress
 from shipped import record_shipped
+from unix_sockets import unix_sockets
 
 UNREADABLE = (OSError, ValueError, nbformat.ValidationError)
 
@@ -98,7 +99,9 @@ async def run(notebook, entry: dict, missing: dict[str, str]) -> None:
         coalesce_streams=True,
         resources={"metadata": {"path": str(source_of(entry).parent)}},
     )
-    await client.async_execute()
+    with unix_sockets() as config:
+        client.update_config(config)
+        await client.async_execute()
     drop_progress(notebook.cells)
     for cell, outputs in recorded:
         cell.outputs = outputs

@@ -125,3 +125,16 @@ test("the kernel follows Jupyter's messaging specification", () => {
   const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });
   assert.equal(status, 0, stderr);
 });
+
+test(
+  "a test's kernel is started again at once if its port is taken",
+  { timeout: 50_000 },
+  async (t) => {
+    const NODE_OPTIONS = `--require "${resolve('lib/kernel/test/take-port.cjs')}"`;
+    const PORT_MARKER = join(ownTmpdir(t), 'started');
+    const own = await startKernel({ env: { NODE_OPTIONS, PORT_MARKER } });
+    const { output } = await own.run("require('node:fs').existsSync(process.env.PORT_MARKER)");
+    await own.close();
+    assert.equal(output, 'true');
+  },
+);

@@ -5,7 +5,6 @@ import unittest
 from datetime import timedelta
 from typing import Any
 
-from jupyter_client.manager import KernelManager
 from start import LIB, start
 
 Message = dict[str, Any]
@@ -108,11 +107,7 @@ class Messaging(unittest.TestCase):
 
     def test_messages_are_signed_with_the_scheme_of_the_connection_file(self) -> None:
         for scheme in ("hmac-sha512", "hmac-sha3_256", "hmac-blake2b"):
-            own = KernelManager(kernel_name="tslab")
-            own.session.signature_scheme = scheme
-            own.start_kernel()
-            self.addCleanup(own.shutdown_kernel, now=True)
-            own_client = own.client()
+            _, own_client, _ = start("tslab", str(LIB), scheme)
             self.addCleanup(own_client.stop_channels)
             self.assertEqual(own_client.kernel_info(reply=True, timeout=15)["content"]["status"], "ok")
 

@@ -6,11 +6,17 @@ from unittest.mock import patch
 
 import protocol
 from jupyter_kernel_test.msgspec_v5 import validate_message  # type: ignore[import-untyped]
+from start import LIB, start
 
 PATIENCE_SECONDS = 60
 
 
 class PatientKernelTests(protocol.KernelTests):
+    @classmethod
+    def setUpClass(cls) -> None:
+        """Unlike the inherited method, this one retries if another process takes one of the kernel's ports."""
+        cls.km, cls.kc, _ = start(cls.kernel_name, str(LIB))
+
     def flush_channels(self) -> None:
         """Reads both channels up to the end of a new request, because silence doesn't prove that they are empty."""
         last_id = self.kc.kernel_info()

@@ -11,10 +11,11 @@ from jupyter_client.manager import KernelManager
 LIB = Path(__file__).resolve().parents[2]
 
 
-def start(name: str, folder: str):
+def start(name: str, folder: str, signature_scheme: str = "hmac-sha256"):
     """Returns also after how many milliseconds a first cell was answered. Plain tslab sometimes can't open its sockets."""
     for _ in range(3):
         manager = KernelManager(kernel_name=name)
+        manager.session.signature_scheme = signature_scheme
         started = time.perf_counter()
         manager.start_kernel(cwd=folder, stderr=subprocess.DEVNULL)
         atexit.register(manager.shutdown_kernel, now=True)  # after Ctrl-C, plain tslab would stay
@@ -22,7 +23,10 @@ def start(name: str, folder: str):
         client.start_channels()
         client.execute("1 + 1")
         try:
-            client.get_shell_msg(timeout=60)
+            while manager.is_alive() and time.perf_counter() < started + 60:
+                if client.shell_channel.socket.poll(100):
+                    break
+            client.get_shell_msg(timeout=0)
             first_ms = 1000 * (time.perf_counter() - started)
             client.wait_for_ready(timeout=60)
             return manager, client, first_ms
