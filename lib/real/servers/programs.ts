@@ -132,12 +132,15 @@ export const downloadFailures = new Map<Program, string>();
 
 /** Returns the path of a program, installing it if necessary. If that fails, the error says how to get it. */
 export async function requireProgram(program: Program): Promise<string> {
+  const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   if (!attempts.has(program)) attempts.set(program, tryToInstall(PROGRAMS[program]));
   const failure = await attempts.get(program);
   const found = locateProgram(program);
   // If the system's program is used, the failure is remembered, so later starts don't retry the download.
   if (found?.source !== 'system') attempts.delete(program);
   if (failure instanceof DownloadError) downloadFailures.set(program, failure.message);
+  // If a stopped cell went on to start its server, that server would replace the one from a rerun.
+  stop?.throwIfAborted();
   if (!found) throw new Error(howToGet(program, failure));
   return found.path;
 }

@@ -48,3 +48,18 @@ test('a clock that jumps past a lease ends it', needsLibfaketime, async (t) => {
     [],
   );
 });
+
+test("a cell that was stopped while it waited for Redis doesn't replace its rerun's server", async (t) => {
+  const key = Symbol.for('Jupyter.stopSignal');
+  const stop = new AbortController();
+  Reflect.set(globalThis, key, stop.signal);
+  const stopped = startRedis();
+  stop.abort();
+  Reflect.deleteProperty(globalThis, key);
+  const rerun = startRedis();
+  for (const start of await Promise.allSettled([stopped, rerun])) {
+    if (start.status === 'fulfilled') t.after(start.value.end);
+  }
+  await assert.rejects(stopped, { name: 'AbortError' });
+  assert.equal(await (await rerun).send('PING'), 'PONG');
+});
