@@ -51,6 +51,15 @@ test("an answer that awaits `Promise.all` isn't blamed for not awaiting", async 
   assert.match((await read(101)).message, /^The check allows at most 100 requests at once/);
 });
 
+test("requests whose replies have arrived don't count as being in progress", async () => {
+  const calls = new IgnoredCalls();
+  const counter = calls.watch(new Counter());
+  for (let i = 0; i < 100; i++) void counter.increment();
+  await new Promise(setImmediate);
+  assert.throws(() => counter.increment(), /without waiting for a reply/);
+  assert.match(calls.missingAwait!, /^There is no `await` before your call to `increment`/);
+});
+
 test('watching a resource changes nothing but its requests', () => {
   const watched = new IgnoredCalls().watch(new Map([['key', 7]]));
   assert.deepEqual([watched.size, watched.get('key'), watched.constructor], [1, 7, Map]);

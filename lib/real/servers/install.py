@@ -39,8 +39,8 @@ def main() -> None:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if args.file.exists() and stamp.exists() and stamp.read_bytes() == wanted:
             return  # Another process installed it while we waited.
-        # The client reads these files when it is created. They are removed before the download begins,
-        # because a restart of the kernel kills this process without letting it clean up.
+        # Undocumented: rattler's client reads these files when it is created. They are removed before the
+        # download begins, because a restart of the kernel kills this process without letting it clean up.
         with tempfile.TemporaryDirectory() as private:
             trust(settings["certificates"], Path(private))
             channel, client = connect(settings, Path(private))

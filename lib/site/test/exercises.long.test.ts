@@ -82,6 +82,8 @@ describe('exercises on the pages', needsBrowser, () => {
         /✗.*before an import with token 3/,
       "await close('SELECT fence FROM price_list WHERE store = 17 FOR UPDATE NOWAIT')":
         /✗.*gives up/,
+      "await check('4.2', 'INSERT INTO price_list VALUES (17, $1, NULL) ON CONFLICT (store) DO UPDATE SET fence = $1, file = NULL WHERE (SELECT fence FROM price_list WHERE store = 17 FOR UPDATE NOWAIT) <= $1')":
+        /✓/,
       "import { checkPrevention } from '../lib'; await checkPrevention('ALTER ROLE scripts NOLOGIN')":
         /✗/,
       // If this check reused the last one's PGlite, the login would still be disabled.

@@ -10,6 +10,7 @@ import {
   assertInstalls,
   assertSetsUp,
   company,
+  CONDA_FORGE,
   courseWith,
   install,
   PIP_CONF,
@@ -81,6 +82,12 @@ test("the set-up reaches PyPI through pip's proxy", async (t) => {
   await assertSetsUp(courseWith(t, {}, variables));
   assert.deepEqual([...new Set(company.tunnels)], [`${PYPI}:443`]);
   assert.ok(company.served.includes(WHEEL));
+});
+
+test("the servers' installer reaches conda-forge through a proxy with its own certificate", async (t) => {
+  const https_proxy = `http://${LOGIN}@${company.proxy}`;
+  await assertInstalls(courseWith(t, {}, { https_proxy, NODE_EXTRA_CA_CERTS: company.authority }));
+  assert.deepEqual([...new Set(company.tunnels)], [`${CONDA_FORGE}:443`]);
 });
 
 const mirrorSettings: Record<string, (url: string) => string> = {

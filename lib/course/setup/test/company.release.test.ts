@@ -114,7 +114,6 @@ describe("the servers' installer", () => {
     "npm's list of certificates": (url) => [
       { '.npmrc': `proxy=${url}\nca[]=${JSON.stringify(registry.read('authority.pem'))}` },
     ],
-    'the environment': (url) => [{}, { https_proxy: url, NODE_EXTRA_CA_CERTS: company.authority }],
   };
   for (const [name, settings] of Object.entries(proxySettings)) {
     test(`uses the proxy and the certificate that only ${name} has`, async (t) => {
