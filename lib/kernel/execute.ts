@@ -32,6 +32,7 @@ import {
   findIgnoredRedefinitions,
   type IgnoredRedefinition,
 } from './notebook/ignored-redefinitions';
+import { checksQuestion, lacksCheck, RENAME_CHECK, RESTORE_CHECK } from './notebook/missing-check';
 import { findOutdated } from './notebook/outdated-names';
 import type { Outline } from './compiler/outline';
 import { cellsInRequest, readSavedCells } from './notebook/saved-cells';
@@ -190,6 +191,7 @@ export class Executor {
     }
     let obstacle = isHidden ? undefined : await this.#runEarlierCells(cell, outline);
     obstacle ??= await this.#findOutdated(cell, outline);
+    if (!obstacle && !isHidden) this.#explainMissingCheck(cell);
     obstacle ??= await this.#findTypeErrors(cell, compiled.names);
     if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
@@ -209,6 +211,14 @@ export class Executor {
     this.#history.record(cell, cellId ? outline : { ...outline, declares: defined }, ending);
     await this.types.keep(source, declared);
     return outcome;
+  }
+
+  #explainMissingCheck({ cellId = '', source, notebook }: CellRequest): void {
+    // A learner may have moved the check into a cell of its own.
+    const sources = [source, ...(notebook?.code.values() ?? [])];
+    if (lacksCheck(cellId, sources)) this.#showNotice(RESTORE_CHECK);
+    const origin = checksQuestion(source) && this.#history.validOriginOf('check');
+    if (origin && !origin.imports.includes('check')) this.#showNotice(RENAME_CHECK);
   }
 
   async #findOutdated(cell: CellRequest, outline: Outline): Promise<CellError | undefined> {

@@ -134,7 +134,7 @@ const NODE_CELLS: Record<string, [code: string, shows: RegExp]> = {
   ],
   'an unhandled rejection ends its cell': [
     'void Promise.reject(7); await new Promise(() => {})',
-    /^7\nThis error comes from code that runs in the background/,
+    /^7\nThis error comes from code that nothing was waiting for/,
   ],
 };
 

@@ -59,6 +59,7 @@ const SHARED_WITH_PAGES = [
   'kernel/compiler/references.ts',
   'kernel/compiler/syntax-error.ts',
   'kernel/notebook/ignored-redefinitions.ts',
+  'kernel/notebook/missing-check.ts',
   'kernel/notebook/origin.ts',
   'kernel/protocol/messages.ts',
   'kernel/protocol/output-limit.ts',

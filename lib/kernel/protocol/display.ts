@@ -15,12 +15,15 @@ export interface Display {
 
 /** A value can choose how it is displayed, with a method under this key that returns a `Bundle`. */
 const DISPLAY = Symbol.for('Jupyter.display');
+const ADD_AWAIT =
+  "\nThe cell ended before this promise settled. To see its result, add `await` before the cell's last expression.";
 
 /** Returns the output that displays a value. By default, that is the text that Node would print. */
 export async function bundleOf(value: unknown): Promise<Bundle> {
   const display: unknown = Object(value)[DISPLAY];
-  if (typeof display !== 'function') return { 'text/plain': inspect(value) };
-  return encodeBundle(await display.call(value));
+  if (typeof display === 'function') return encodeBundle(await display.call(value));
+  const text = inspect(value);
+  return { 'text/plain': /^Promise \{\s+<pending>/.test(text) ? text + ADD_AWAIT : text };
 }
 
 /** A value can give its output metadata, with a method under this key that returns an object. */

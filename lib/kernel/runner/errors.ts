@@ -30,7 +30,7 @@ export function describeError(error: unknown): CellError {
 export function describeUncaught(thrown: unknown): CellError {
   const error = describeError(thrown);
   const advice =
-    "This error comes from code that runs in the background, which may be an earlier cell's timer. A timer keeps running even if you delete its code, so if the error returns, restart the kernel.";
+    "This error comes from code that nothing was waiting for. If you called an `async` function without `await`, add `await` before that call. Otherwise, the cause may be a timer, even an earlier cell's timer. A timer keeps running after you delete its code, so to end it, restart the kernel.";
   return { ...error, traceback: [...error.traceback, advice] };
 }
 

@@ -130,6 +130,14 @@ export const CELLS: Record<string, [...cells: string[], shows: string | RegExp]>
     'fuse.isLit = true; await new Promise(() => {})',
     /^Error: old[^]*earlier cell's timer.*(restart the kernel|reload the page)/,
   ],
+  "the error of a call that isn't awaited names the missing `await`": [
+    "async function job() { throw new Error('unheard'); }\njob(); await new Promise(() => {})",
+    /^Error: unheard[^]*add `await` before that call/,
+  ],
+  'a cell that ends with a pending promise says to add `await`': [
+    'new Promise(() => {});',
+    /^Promise \{ <pending> \}\n[^]*add `await`/,
+  ],
   "a cell's own error isn't blamed on a timer": [
     "await Promise.reject(new Error('own'))",
     /^Error: own(?![^]*timer)/,

@@ -62,6 +62,13 @@ const PAGE_CELLS: typeof CELLS = {
     "Reflect.get(globalThis, Symbol.for('Jupyter.progress'))('Working …'); 1",
     '1',
   ],
+  "an answer's own `check` works, and doesn't replace the check of a question": [
+    "import { check } from '../lib';",
+    'function check(...values: unknown[]) { return 150 + values.length; }',
+    "const scenario1 = { get finalBalance() { return check(); }, refused: 'nothing' };",
+    "await check('1.1', scenario1)",
+    /^\s*✓ Right/,
+  ],
   'a server is refused': [
     "import { startRedis } from '../lib';\nawait startRedis()",
     /startRedis doesn't work on a page/,

@@ -63,6 +63,30 @@ export function testVerdicts(site: Site): void {
     assert.match((await resultOf(task))!, /^✗ Not yet.*Hint/);
   });
 
+  test('an answer that is pasted over its check says how to restore that check', async () => {
+    const task = cellOf(await withoutTypes(await site.open(`${LESSON}.html`)), TASK);
+    const pasted = SOLVED.split('\n\n')[1];
+    for (const source of [pasted, `${pasted}\nmissing();`]) {
+      assert.match(await answer(task, source), /^\? Not checked.*check is missing.*Reset/);
+    }
+    assert.match(await answer(task, SOLVED), /^✓ Right/);
+  });
+
+  test("a download without a network warns that it can't be graded", async () => {
+    const page = await withoutTypes(await site.open(`${LESSON}.html`));
+    await type(cellOf(page, TASK), SOLVED);
+    await page.route('**/*.ipynb', (route) => route.abort());
+    const warnings: string[] = [];
+    page.on('dialog', (dialog) => {
+      warnings.push(dialog.message());
+      void dialog.accept();
+    });
+    for (const download of await page.locator('[data-download]').all()) {
+      await Promise.all([page.waitForEvent('download'), download.click()]);
+    }
+    assert.match(warnings.join(), /can't be graded.*can't be graded/);
+  });
+
   test("a design's ✓ survives a reload, is in the contents, and goes with its text", async () => {
     const page = await withoutTypes(await site.open(`${REDIS_LESSON}.html`));
     const puzzle = page.locator('section.puzzle');

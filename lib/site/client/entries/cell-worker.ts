@@ -10,7 +10,7 @@ import { clearOutput, outputAsHtml } from '../worker/output';
 import { runCell } from '../worker/run-cell';
 
 const IN_BACKGROUND =
-  "This error comes from code that runs in the background, which may be an earlier cell's timer. A timer keeps running even if you delete its code, so if the error returns, reload the page.";
+  "This error comes from code that nothing was waiting for. If you called an `async` function without `await`, add `await` before that call. Otherwise, the cause may be a timer, even an earlier cell's timer. A timer keeps running after you delete its code, so to end it, reload the page.";
 
 let failCell: (error: unknown) => void = () => {};
 

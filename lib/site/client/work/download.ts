@@ -4,6 +4,9 @@ import { store } from './browser-store';
 import { DRAFTS, savedDrafts } from './drafts';
 import { type NotebookFile, withDrafts } from './notebook-file';
 
+const NOT_GRADABLE =
+  "A notebook couldn't be loaded, so your edits to it will be in a text file, which can't be graded. Download your work again when you are online.";
+
 /** Connects the download buttons, and warns while the browser refuses to save. */
 export function offerDownloads(): void {
   for (const button of findAll('[data-download]')) {
@@ -18,6 +21,7 @@ export function offerDownloads(): void {
 
 async function downloadNotebook(notebook: string): Promise<void> {
   const [path, text] = await fileOf(notebook);
+  if (path.endsWith('.txt')) alert(NOT_GRADABLE);
   save(path.split('/').at(-1)!, text);
 }
 
@@ -34,6 +38,7 @@ async function downloadAll(): Promise<void> {
       (draft.earlier ?? []).map((text) => labelled(`${name}, ${id}`, text)),
     ),
   );
+  if (files.some(([path]) => path.endsWith('.txt'))) alert(NOT_GRADABLE);
   if (earlier.length > 0) files.push(['earlier-versions.txt', earlier.join('')]);
   const zip = zipSync(Object.fromEntries(files.map(([path, text]) => [path, strToU8(text)])));
   save('lease-lab-work.zip', zip as Uint8Array<ArrayBuffer>);
