@@ -18,6 +18,8 @@ interface CallSequences {
   start: string;
   calls: string[];
   maxCalls: number;
+  /** Returns calls that expose shared state if two instances get them, given a token or time above all earlier ones. */
+  probe?(high: number): string[];
   /** Returns sentences that name the rule which a wrong result breaks. */
   brokenRule(mistake: Mistake): string;
 }
@@ -51,11 +53,13 @@ export function behavesLike(Reference: unknown, callSequences: CallSequences) {
     let tried = 0;
     for (const { lines, expected } of sequences(Reference, callSequences)) {
       const ruleFor = (yours: unknown): string =>
-        callSequences.brokenRule({
-          calls: callsIn(Reference, lines),
-          yours,
-          expected: expected.at(-1),
-        });
+        sharesState(Answer, callSequences)
+          ? SHARED_STATE
+          : callSequences.brokenRule({
+              calls: callsIn(Reference, lines),
+              yours,
+              expected: expected.at(-1),
+            });
       const failure = findDifference(Answer, lines, expected, ruleFor);
       if (failure) return failure;
       tried += 1;
@@ -100,6 +104,15 @@ function findDifference(
 
 const SHARED_STATE =
   'Two instances of your class affect each other, so look for state that they share, such as a static field or a variable outside the class.';
+
+let lastProbed = 0;
+
+/** If a cell has already used the class, shared state can make even the first call of every sequence fail. */
+function sharesState(Answer: unknown, { start, probe }: CallSequences): boolean {
+  const lines = [start, ...(probe?.((lastProbed += 100_000)) ?? [])];
+  const results = (): string => runSequence(Answer, lines, [0])[0].map(describe).join();
+  return results() !== results();
+}
 
 /**
  * Yields each sequence in which the reference class doesn't throw, with the results that it

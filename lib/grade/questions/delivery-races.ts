@@ -170,6 +170,8 @@ function payoutRace(isClosed: boolean, closers: string[], payouts: Payouts): Rac
 }
 
 function paidOnce(day: Day, payouts: Payouts, returned: Returned): string | undefined {
+  const wrong = day.changes.find((row) => !Array.isArray(row.transfers ?? []));
+  if (wrong) return `\`transfers\` has to be a list, but it is ${quoteValue(wrong.transfers)}.`;
   const transfers = day.changes.flatMap((row) => row.transfers ?? []);
   const paid = transfers.map(mention).join(' and ') || 'nothing';
   if (transfers.length !== 1) {

@@ -123,6 +123,7 @@ export const exercise1: Question[] = [
       start: 'const it = new FencedAccount(100)',
       calls: ['it.read(2)', 'it.write(2, 120)', 'it.read(9)', 'it.write(9, 190)', 'it.read(10)'],
       maxCalls: 4,
+      probe: (high) => [`it.read(${high})`, `it.read(${high + 1})`],
       brokenRule: fencedAccountRule,
     }),
   },

@@ -160,6 +160,7 @@ export const exercise2: Question[] = [
         "it.letsIn('bo', 11)",
       ],
       maxCalls: 5,
+      probe: (high) => [`it.letsIn('ann', ${high})`, `it.letsIn('ann', ${high + 1})`],
       brokenRule: accountTableRule,
     }),
   },
@@ -245,6 +246,7 @@ export const exercise2: Question[] = [
         'it.balance',
       ],
       maxCalls: 5,
+      probe: (high) => [`it.write(${high}, 1)`, `it.write(${high + 1}, 1)`],
       brokenRule: statementRule,
     }),
   },
@@ -270,6 +272,7 @@ export const exercise2: Question[] = [
       ],
       // Eight calls cover a renewal that is granted after `mayWork` has seen the first lease expire.
       maxCalls: 8,
+      probe: (high) => [`clock.advanceMs(${high})`, 'it.mayWork()', 'it.asks()', 'it.granted()'],
       brokenRule: holderRule,
     }),
   },

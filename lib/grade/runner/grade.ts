@@ -53,6 +53,7 @@ export async function grade(exercise: string): Promise<Shown> {
     if (earned instanceof Error) {
       throw new Error([`${name} can't be graded: ${earned.message}`, ...warnings].join('\n'));
     }
+    if (earned.warning) warnings.unshift(`${earned.warning}.`);
     const notice = savedFileNotice({ savedAt, gradedAt: new Date(), hasChanged });
     const shown = stack(
       report(name, earned),

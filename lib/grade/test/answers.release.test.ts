@@ -43,7 +43,7 @@ test('a grade says what the checks say', needsSolutions, async () => {
     return modelOf(question).replace(from, () => to);
   });
   const said = await Promise.all(asked.map((question, i) => judged(question, sources[i])));
-  const verdicts = await judgeCells(
+  const { verdicts } = await judgeCells(
     [IMPORTS, ...sources],
     asked,
     path.join(LIBRARY_ROOT, 'solutions'),

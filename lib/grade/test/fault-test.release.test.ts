@@ -24,7 +24,7 @@ test('a test that polls the metric gets the same verdict in a notebook and in a 
     judgeCells([IMPORTS, source], [question], path.join(LIBRARY_ROOT, 'solutions')),
   ]);
   assert.equal(inNotebook.result, 'passed', inNotebook.message);
-  assert.equal(inGrade[question.id].message, inNotebook.message);
+  assert.equal(inGrade.verdicts[question.id].message, inNotebook.message);
 });
 
 test('a pod can be frozen between its batches', async () => {

@@ -27,7 +27,7 @@ export function csvRow(row: Row, ids: string[]): string {
  *
  * Each question has an `id`, `title`, `points`, `of`, a `message` in Markdown, and a `result` of
  * `passed`, `failed` or `not attempted`. It may also have the number of the graded `cell`, counted
- * from 1, and a `note` if the graded code may not be what the learner intended.
+ * from 1, and a `note` if the graded code has a type error, or may not be what the learner intended.
  */
 export function jsonRow(row: Row): string {
   return `${printableLine(JSON.stringify(row))}\n`;

@@ -22,11 +22,9 @@ export function gradeClass(found: Found[], jobs: number, listeners: Listeners<Ro
   const tasks = found.map((each) => async (): Promise<Row> => {
     if ('error' in each) return each;
     try {
-      return {
-        notebook: each.notebook,
-        ...(await gradeSubmission(each, { prepare })),
-        warning: each.warning,
-      };
+      const grade = await gradeSubmission(each, { prepare });
+      const warning = [each.warning, grade.warning].filter(Boolean).join(', and ') || undefined;
+      return { notebook: each.notebook, ...grade, warning };
     } catch (error) {
       return { notebook: each.notebook, error: (error as Error).message };
     }

@@ -103,3 +103,13 @@ test("a mistyped cell that kills its process doesn't prevent a grade", async () 
   const said = await judged(["const n: number = process.kill(process.pid, 'SIGKILL');", RIGHT]);
   assert.match(said[6], /^passed/);
 });
+
+test("a timer that fires just before a cell exits doesn't get the blame", async () => {
+  const said = await judged([
+    `setInterval(() => {}, 1); ${RIGHT}`,
+    'for (const start = Date.now(); Date.now() < start + 5; );',
+    'process.exit(); const scenario1 = 1;',
+  ]);
+  assert.match(said[0], /^failed in 3: .*ended the grading process/);
+  assert.match(said[6], /^passed/);
+});

@@ -18,7 +18,7 @@ import { supervise, type TimeBudget } from './supervise';
  * @param notebook the cells, where a string stands for a code cell
  * @param directory the directory against which the cells' relative imports are resolved
  * @param limitMs how long a cell or a check may take
- * @returns a verdict for each question's id
+ * @returns a verdict for each question's id, and a warning if some passes may be missing
  * @throws if the notebook as a whole can't be graded
  */
 export async function judgeCells(
@@ -27,7 +27,7 @@ export async function judgeCells(
   directory: string,
   limitMs = 120_000,
   signal?: AbortSignal,
-): Promise<Record<string, Explained>> {
+): Promise<{ verdicts: Record<string, Explained>; warning?: string }> {
   const cells = notebook.map((cell) =>
     typeof cell === 'string' ? { type: 'code', source: cell } : cell,
   );
@@ -42,18 +42,23 @@ export async function judgeCells(
   // process, from which only passes count, so they can't cost an answer its points.
   const all = withOutcomes(cells, outcomes);
   const mistyped = all.filter(({ hasTypeError }) => hasTypeError);
-  if (mistyped.length === 0) return verdicts;
+  if (mistyped.length === 0) return { verdicts };
   const rest = asked.filter(({ id }) => verdicts[id].result !== 'passed');
-  const second = await runAndJudge({ ...job, ignoresTypes: true }, cells, rest, budget).catch(() =>
-    signal?.throwIfAborted(),
+  const second = await runAndJudge({ ...job, ignoresTypes: true }, cells, rest, budget).catch(
+    (error: Error) => error,
   );
-  for (const [id, verdict] of Object.entries(second?.verdicts ?? {})) {
+  signal?.throwIfAborted();
+  if (second instanceof Error) {
+    const warning = `this grade may be too low, because the notebook couldn't be run with the cells that have type errors: ${second.message}`;
+    return { verdicts, warning };
+  }
+  for (const [id, verdict] of Object.entries(second.verdicts)) {
     if (verdict.result !== 'passed') continue;
     const cell = mistyped.find(({ number }) => number === verdict.cell) ?? mistyped[0];
     const note = `Your answer behaves correctly, so it earns its points. However, the grader, whose types can be stricter than your editor's, found a type error. ${describeRootCause(cell, all)} ${verdict.note ?? ''}`;
     verdicts[id] = { ...verdict, note: note.trim() };
   }
-  return verdicts;
+  return { verdicts };
 }
 
 async function runAndJudge(

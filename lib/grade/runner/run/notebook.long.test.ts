@@ -31,3 +31,24 @@ for (const { number, file } of EXERCISES) {
     assert.equal(isAttempted(grade), false, JSON.stringify(grade));
   });
 }
+
+test(
+  'if the run with mistyped cells is killed, every format says to grade again',
+  needsShipped(),
+  (t) => {
+    const notebook = JSON.parse(shipped(EXERCISES[0].file));
+    for (const source of [
+      "const refutation = 'AAAPBBBBA';",
+      "const n: number = process.kill(process.pid, 'SIGKILL');",
+    ]) {
+      notebook.cells.push({ cell_type: 'code', source, metadata: {}, outputs: [] });
+    }
+    const directory = directoryWith(t, { 'a.ipynb': JSON.stringify(notebook) });
+    for (const format of [[], ['--json'], ['--csv'], ['--gradebook'], ['--gradescope']]) {
+      const { stdout, status, rows } = runGrade(directory, [...format, 'a.ipynb']);
+      assert.match(stdout, /may be too low.*was killed.*Grade it again/);
+      assert.equal(status, 0);
+      if (format[0] === '--json') assert.equal(rows()[0].points, 1);
+    }
+  },
+);

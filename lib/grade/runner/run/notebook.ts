@@ -14,6 +14,8 @@ import { type WrittenAnswer, writtenAnswersIn } from './written-answer';
 export interface NotebookGrade extends Grade<Explained> {
   /** It is present only if the notebook's exercise asks for an answer in prose. */
   writtenAnswers?: WrittenAnswer[];
+  /** Why the points may be too low. It has no final full stop. */
+  warning?: string;
 }
 
 /** Returns the grade of a saved notebook, or rejects with the reason why it can't be graded. */
@@ -65,8 +67,8 @@ async function gradeCells(
   if (asked.every((question) => isBlank(cells, question))) return blankGrade(asked, cells);
   if (exercises.some(({ number }) => number === EXERCISE_ON_POSTGRES)) await prepare();
   const limitMs = Math.max(...exercises.map(({ timeLimitSeconds }) => timeLimitSeconds)) * 1_000;
-  const verdicts = await judgeCells(cells, asked, directory, limitMs, signal);
-  return scoreQuestions(asked, ({ id }) => verdicts[id]);
+  const { verdicts, ...rest } = await judgeCells(cells, asked, directory, limitMs, signal);
+  return { ...scoreQuestions(asked, ({ id }) => verdicts[id]), ...rest };
 }
 
 /** Installs PostgreSQL if it is missing, and throws if that fails. */

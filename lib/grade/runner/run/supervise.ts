@@ -52,6 +52,7 @@ export async function supervise(
       child.on('message', (message: Message) => {
         if (message.type === 'step') {
           step = message.step;
+          timerOf = undefined;
           time = { chargedMs: 0, elapsedMs: 0 };
         } else if (message.type === 'timer') timerOf = message.of;
         else if (message.type === 'failure') fail(message.reason);

@@ -5,7 +5,7 @@ import { judgeCells } from '../run/judge-cells';
 
 /** Grades these cells as exercise 1, and returns a one-line summary of each question's verdict. */
 export async function judged(cells: (Cell | string)[], limitMs?: number) {
-  const verdicts = await judgeCells(
+  const { verdicts } = await judgeCells(
     cells,
     questionsOf(EXERCISES[0]),
     path.join(LIBRARY_ROOT, 'exercises'),

@@ -32,7 +32,7 @@ test('the drawing of an endless retry shows the loop', async () => {
   for (const row of rows.slice(-3)) assert.match(row, /A read\(1, 'may'\) → null/);
 });
 
-test('progress in a variable gets a hint about variables', async () => {
+test('progress in a variable gets a verdict and a hint about variables', async () => {
   const credited = new Set<string>();
   const answer = locked(async (db, token, { id, accounts }) => {
     for (const account of accounts.filter((each) => !credited.has(id + each))) {
@@ -41,7 +41,9 @@ test('progress in a variable gets a hint about variables', async () => {
     }
     return true;
   });
-  assert.match(firstHint(await checkBonus(answer)), /a variable outside your function/);
+  const checked = await checkBonus(answer);
+  assert.match(checked.verdict.message, /progress in a variable/);
+  assert.match(firstHint(checked), /a variable outside your function/);
 });
 
 test("the drawing shows that `peek` doesn't raise the highest token", async () => {

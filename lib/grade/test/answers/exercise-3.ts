@@ -254,6 +254,11 @@ export const exercise3: Record<string, Answers> = {
         'return { ...row, isClosed',
         'The bank paid 70 and 70, but',
       ],
+      '`transfers` is a list': [
+        'transfers: [row.total]',
+        'transfers: row.total as any',
+        '`transfers` has to be a list',
+      ],
       'There is a transfer': ['transfers: [row.total]', '', 'The bank paid nothing'],
       'The transfer includes every payout': [
         'await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, isClosed: true, transfers: [row.total]',
