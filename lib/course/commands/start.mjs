@@ -26,7 +26,7 @@ await command({
     // Some lessons show the game, which is one of the pages. They are built in the background, so
     // that JupyterLab doesn't have to wait for them.
     const pages = spawn('nice', [process.execPath, 'lib/dist/course/commands/site.js'], {
-      stdio: 'inherit',
+      stdio: ['ignore', 'ignore', 'inherit'], // Its advice is only meant for `npm run site`.
     });
     process.on('exit', () => pages.kill());
   },

@@ -197,6 +197,19 @@ test('start --folder gives each folder its own layout, and warns if it lacks the
   assert.doesNotMatch(course.stdout, /workspaces_dir/, 'The user may pass this option.');
 });
 
+test("start shows the errors of the pages' build, but not its advice", (t) => {
+  // The pipe keeps JupyterLab's stand-in running until the build has printed both.
+  const scratch = Directory.scratch(t).write({
+    'bin/python': '#!/bin/sh\ncat "$BUILT"',
+    'bin/nice': '#!/bin/sh\necho advice; echo error >&2; : >"$BUILT"',
+  });
+  scratch.sh('chmod +x bin/*; mkfifo built');
+  scratch.env.BUILT = scratch.at('built').path;
+  scratch.env.PATH = `${scratch.path}/bin:${scratch.env.PATH}`;
+  const { stdout, stderr } = scratch.attempt('node', script('start'));
+  assert.deepEqual([stdout, stderr], ['', 'error\n']);
+});
+
 test("bench doesn't take an option's value for the name of a benchmark", () => {
   const bench = (...args: string[]) =>
     new Directory('.').attempt('node', 'lib/dist/course/dev/bench.js', ...args);
