@@ -52,8 +52,10 @@ function rowsOf(run: ShownRun): TraceRow[] {
   return storyOf(run).map((line, index) => ({ ...rowOf(line), ...leases[index] }));
 }
 
+type DrawnStep = RaceStep & { isLate?: boolean };
+
 /** Marks the requests that follow an expiry, for an excerpt of the run that may omit the lease's grant. */
-export function withLateRequests(steps: RaceStep[]): RaceStep[] {
+export function withLateRequests(steps: RaceStep[]): DrawnStep[] {
   const { rows } = diagramOf({ rows: rowsOf({ steps }) });
   return steps.map((step, index) => (rows[index].late ? { ...step, isLate: true } : step));
 }
@@ -94,7 +96,7 @@ function drawDetails({ shown, notes }: Report): Shown {
   );
 }
 
-function rowOf(line: StoryLine): TraceRow {
+function rowOf(line: StoryLine & { step: DrawnStep }): TraceRow {
   const { step, action, outcome, values, violation } = line;
   const { kind, atMs, client = 'All', fault } = step;
   const row: TraceRow = {
@@ -115,7 +117,7 @@ function rowOf(line: StoryLine): TraceRow {
   if (step.delayed === 'sent') row.fault = 'request lost';
   // A request that arrives after an expiry may have been sent before it.
   if (step.delayed === 'arrived') row.late = false;
-  if ('isLate' in step) row.late = true;
+  if (step.isLate) row.late = true;
   return row;
 }
 
