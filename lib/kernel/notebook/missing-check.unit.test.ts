@@ -13,10 +13,10 @@ async function noticesOf(
 }
 
 test(
-  'every task and challenge says so exactly when its check is missing',
+  'every task, question and challenge says so exactly when its check is missing',
   needsShipped(),
   async () => {
-    const call = /^await check(?!World)[A-Z].*$/m;
+    const call = /^await check(?!World).*$/m;
     const tasks = NOTEBOOKS.flatMap((file) => cellsOf(readNotebook(file))).filter(
       ({ isCode, source }) => isCode && call.test(source),
     );
