@@ -81,7 +81,7 @@ export function testVerdicts(site: Site): void {
       warnings.push(dialog.message());
       void dialog.accept();
     });
-    for (const download of await page.locator('[data-download]').all()) {
+    for (const download of await page.locator('[data-download]:visible').all()) {
       await Promise.all([page.waitForEvent('download'), download.click()]);
     }
     assert.match(warnings.join(), /can't be graded.*can't be graded/);
