@@ -28,6 +28,14 @@ const declaredIn = (cells: LessonCell[]) => cells.flatMap(({ source }) => namesI
 const RETIRED_NAMES: Record<string, string[] | undefined> = {
   'notebooks/06-every-ordering.ipynb': ['rejectionsIn', 'rejected', 'harmless', 'rejectedTwice'],
   'notebooks/09-redis-locks.ipynb': ['waitsForReplica'],
+  'notebooks/13-choosing.ipynb': [
+    'BonusJob',
+    'BonusServices',
+    'drawBonus',
+    'badBonus',
+    'checkBonus',
+    'payBonus',
+  ],
   'notebooks/14-one-importer-per-store.ipynb': ['labels'],
 };
 
