@@ -87,6 +87,8 @@ export function testCells(site: Site): void {
       if (!fits) wrong.push(`${claim}: ${actual.slice(0, 300)}`);
     }
     assert.deepEqual(wrong, []);
+    // The browser also logs the rejection that one of the cells leaves unhandled on purpose.
+    site.failures = site.failures.filter((failure) => !failure.includes('Error: unheard'));
   });
 
   test('a cell that needs no server runs below those that do, and fetches no PostgreSQL', async () => {

@@ -31,7 +31,7 @@ export class Site {
   readonly directory = mkdtempSync(join(tmpdir(), 'lease-lab pages-'));
   /** The files that this test has asked for. */
   requested: string[] = [];
-  private failures: string[] = [];
+  failures: string[] = [];
   private browser!: Browser;
   private readonly server = createServer(({ url = '' }, response) => {
     const name = decodeURI(url.split('?')[0]).replace(BASE, '');
