@@ -22,6 +22,7 @@ export const RELEASES = {
   '1.6.0': 'f0a22ba',
   '1.7.0': '222b6db',
   '1.8.0': 'c4b35bf',
+  '1.9.0': '1712f06',
 };
 
 const COMMITS = Object.values(RELEASES);
