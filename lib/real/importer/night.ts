@@ -69,7 +69,7 @@ export async function startNight(postgres: Database): Promise<RecordedNight> {
 
   for (const store of [17, 23, 42, 58]) await night.import('pod-a', store, 'monday');
   for (const store of [17, 23]) await night.import('pod-b', store, 'tuesday');
-  // Store 58 uploads Monday's file twice. The second import gets a token, but has nothing to write.
+  // The queue delivers store 58's file twice. The second import gets a token, but has nothing to write.
   await night.import('pod-b', 58, 'monday');
   const outcome = await night.runScript();
   if (outcome !== 'done')

@@ -70,7 +70,14 @@ const EXPERIMENTS: Experiment[] = [
       ["publish('confirm', 'mark'", "publish('mark', 'confirm'"],
     ],
   },
-  { lesson: '13', edits: [['clients = 8', 'clients = 16']] },
+  {
+    lesson: '13',
+    edits: [
+      ['isFinal = false', 'isFinal = true'],
+      ['clients = 8', 'clients = 16'],
+    ],
+    shows: /"the prices agree" held at the end of all 6 orderings/,
+  },
   {
     lesson: '14',
     edits: [
@@ -90,6 +97,13 @@ const EXPERIMENTS: Experiment[] = [
       ["await incident.query('REVOKE UPDATE ON store_catalogue FROM scripts');", ''],
       ['l.token + 1', 'l.token'],
     ],
+  },
+  {
+    lesson: '23',
+    edits: [
+      ['dataTable([', "dataTable([outcomes({ name: 'halve', apply: (n) => n / 2 }, subtract(20)),"],
+    ],
+    shows: /halve +subtract 20 +30 ✓ +40 ✗ +80 ✗/,
   },
 ];
 
