@@ -181,6 +181,7 @@ async function writeRows(
     outcomes.push({ name: row.notebook, points, of, hasError: 'error' in row });
     if (!('error' in row)) missed.add(row);
     print(row, format, ids);
+    if (format !== 'text') warnAboutGrade(row, found);
   });
 
   listWarnings({ found, leftOut: leftOut.filter((each) => !(isOwnWork && isHidden(each))) });
@@ -210,6 +211,7 @@ async function writeGradebook(searched: SearchedPlace[], settings: Settings): Pr
   // Every home directory has hidden files, and listing them would bury the rest.
   const hidden = new Set(students.flatMap(({ leftOut }) => leftOut).filter(isHidden));
   const leftOut = searched.flatMap((each) => each.leftOut).filter((each) => !hidden.has(each));
+  for (const row of rows.values()) warnAboutGrade(row, found);
   listWarnings({ found, leftOut });
   const missed = new MostMissed();
   for (const { grade } of gradebook.flatMap(({ results }) => results)) if (grade) missed.add(grade);
@@ -260,6 +262,12 @@ function gradeWithProgress(
 
 function isHidden({ label }: LeftOut): boolean {
   return path.basename(label).startsWith('.');
+}
+
+/** Prints a warning that arose during a grade. `listWarnings` prints those that the search found. */
+function warnAboutGrade({ notebook, warning }: Row, found: Found[]): void {
+  if (!warning || found.some((each) => each.warning === warning)) return;
+  console.error(printableLine(`Warning about ${notebook}: ${warning}.`));
 }
 
 function listWarnings({ found, leftOut }: Findings): void {

@@ -45,8 +45,9 @@ test(
     }
     const directory = directoryWith(t, { 'a.ipynb': JSON.stringify(notebook) });
     for (const format of [[], ['--json'], ['--csv'], ['--gradebook'], ['--gradescope']]) {
-      const { stdout, status, rows } = runGrade(directory, [...format, 'a.ipynb']);
+      const { stdout, stderr, status, rows } = runGrade(directory, [...format, 'a.ipynb']);
       assert.match(stdout, /may be too low.*was killed.*Grade it again/);
+      if (format.length > 0) assert.match(stderr, /a\.ipynb.*may be too low/, format[0]);
       assert.equal(status, 0);
       if (format[0] === '--json') assert.equal(rows()[0].points, 1);
     }
