@@ -37,6 +37,11 @@ test('a solution grades the exercise beside it, also where the library is elsewh
   assert.match((await gradeExercise('1')).text, /2 of 10 points/);
 });
 
+test('a grade warns that it may be too low if the run with mistyped cells is killed', async (t) => {
+  enterWorkingCopy(t, exercise1("const n: number = process.kill(process.pid, 'SIGKILL');"));
+  assert.match((await gradeExercise('1')).text, /Warning: this grade may be too low/);
+});
+
 test("a grade records each result and the exercise's code, but not another exercise's", async (t) => {
   const notebookWith = (...sources: string[]): string => {
     const cells = sources.map((source) => ({ cell_type: 'code', source }));

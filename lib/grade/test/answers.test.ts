@@ -1,15 +1,28 @@
-// Each model answer runs when the tests rerun its solution, so these are only the wrong answers.
-import { describe } from 'node:test';
+// Each model answer runs when the tests rerun its solution, so these are mostly wrong answers.
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
 import { needsPostgres } from '../../test/needs';
 import { stopTrackingPromises } from '../../test/untracked-promises';
 import { questions } from '../questions';
 import { pageQuestions } from '../questions/check';
 import { sharePostgres } from './shared-postgres';
-import { testWrongAnswers } from './test-answers';
+import { judged, modelOf, needsSolutions, testWrongAnswers } from './test-answers';
 
 stopTrackingPromises();
 
 for (const question of pageQuestions) testWrongAnswers(question, 'quick');
+
+test(
+  '3.6 accepts a `book` that leaves the empty list of transfers out',
+  needsSolutions,
+  async () => {
+    const question = questions.find(({ id }) => id === '3.6')!;
+    const source = modelOf(question).replace('{ ...row, total:', '{ isClosed: false, total:');
+    assert.notEqual(source, modelOf(question));
+    const { result, message } = await judged(question, source);
+    assert.equal(result, 'passed', message);
+  },
+);
 
 describe('on PostgreSQL', needsPostgres, () => {
   sharePostgres();
