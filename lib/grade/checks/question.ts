@@ -117,7 +117,10 @@ function blanksIn(answer: unknown): Verdict | undefined {
 const unanswered = (message: string): Verdict => ({ result: 'not attempted', message });
 
 const MAX_LINES = 20;
-const CONSOLE_METHODS = ['log', 'info', 'debug', 'warn', 'error'] as const;
+/** The console's other methods, such as `table` and `count`, print by calling one of these. */
+const CONSOLE_METHODS = ['log', 'info', 'debug', 'warn', 'error', 'dir', 'dirxml'] as const;
+const SEVERAL_RUNS =
+  "The check may run your code many times, so these messages can come from several runs.\nIf the check reports a failed run, the messages aren't necessarily from that run.";
 
 let queue: Promise<unknown> = Promise.resolve();
 let restoreConsole: (() => void) | undefined;
@@ -153,10 +156,13 @@ function limitConsole(): () => void {
   const originals = new Map(CONSOLE_METHODS.map((name) => [name, console[name]]));
   let linesLeft = MAX_LINES;
   for (const [name, print] of originals) {
+    // `dir` would put quotation marks around a sentence.
+    const say = name === 'dir' ? originals.get('log')! : print;
     console[name] = (...values: unknown[]) => {
+      if (linesLeft === MAX_LINES) say(SEVERAL_RUNS);
       if (linesLeft > 0) print(...values);
       if (linesLeft === 0)
-        print(`… The check shows only the first ${MAX_LINES} messages that your code prints.`);
+        say(`… The check shows only the first ${MAX_LINES} messages that your code prints.`);
       linesLeft -= 1;
     };
   }

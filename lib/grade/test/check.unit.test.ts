@@ -106,8 +106,17 @@ test("what an answer prints in a check's many runs doesn't bury the verdict", as
   for (const name of ['log', 'error'] as const) {
     const { mock } = t.mock.method(console, name, () => {});
     await judge(calling, () => Array.from({ length: 1_000 }, () => console[name]('here')));
-    assert.equal(mock.callCount(), 21); // the last says that there is more
+    assert.equal(mock.callCount(), 22); // The first and the last message are the check's own.
   }
+});
+
+test('a check says that messages can come from several runs, unless there are none', async (t) => {
+  const { mock } = t.mock.method(console, 'log', () => {});
+  await judge(calling, () => {});
+  assert.equal(mock.callCount(), 0);
+  await judge(calling, () => console.log('here'));
+  const printed = mock.calls.map((call) => call.arguments).join('|');
+  assert.match(printed, /several runs[^|]*aren't necessarily from that run\.\|here$/);
 });
 
 test('a `notAttempted()` that was left in is named, and costs a right answer nothing', async () => {

@@ -111,7 +111,7 @@ function catchUnhandledErrors(patches: Patches): void {
 
 /** Test runners and kernels forward output with timers and sockets, which aren't the client's. */
 function exemptConsole(patches: Patches): void {
-  for (const name of ['log', 'info', 'debug', 'warn', 'error'] as const) {
+  for (const name of ['log', 'info', 'debug', 'warn', 'error', 'dir', 'dirxml'] as const) {
     patches.intercept(console, name, (callReal) => {
       const { actor } = running;
       running.actor = undefined;

@@ -13,23 +13,25 @@ function log(...values: unknown[]): void {
   print(`${format(...values).replace(/^/gm, indent)}\n`);
 }
 
+// As in Node, the methods below print through `console.log`, so that a check's limit applies to them.
+
 function logAs(title: string, values: unknown[]): void {
-  log(values.length > 0 ? `${title}: ${format(...values)}` : title);
+  console.log(values.length > 0 ? `${title}: ${format(...values)}` : title);
 }
 
 function group(...labels: unknown[]): void {
-  if (labels.length > 0) log(...labels);
+  if (labels.length > 0) console.log(...labels);
   indent += '  ';
 }
 
 function timeLog(label = 'default', ...values: unknown[]): void {
   const startMs = startTimes.get(label);
-  if (startMs === undefined) return log(`No timer has the label '${label}'.`);
+  if (startMs === undefined) return console.log(`No timer has the label '${label}'.`);
   logAs(label, [`${(performance.now() - startMs).toFixed(1)}ms`, ...values]);
 }
 
 function table(data: unknown, columns?: string[]): void {
-  if (typeof data !== 'object' || data === null) return log(data);
+  if (typeof data !== 'object' || data === null) return console.log(data);
   const items = data instanceof Map || data instanceof Set ? [...data] : data;
   const rows = Object.values(items).map(columnsOf);
   const names = columns ?? [...new Set(rows.flatMap((row) => [...row.keys()]))];
@@ -40,7 +42,7 @@ function table(data: unknown, columns?: string[]): void {
   const [head, ...cells] = [['(index)', ...names.map(printable)], ...body].map((row) =>
     row.map(escape),
   );
-  log(tableOf(head, cells).text);
+  console.log(tableOf(head, cells).text);
 }
 
 /** Redirects `console` to the cell's output, and progress reports to the page. */

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
+import { Console } from 'node:console';
+import { Writable } from 'node:stream';
 import { test } from 'node:test';
 import unescape from 'lodash/unescape';
+import { judge, passed } from '../../../grade/checks/question';
 import { captureConsole } from './console';
-import { clearOutput, outputAsHtml } from './output';
+import { clearOutput, outputAsHtml, print } from './output';
 
 const CASES: [() => unknown, RegExp][] = [
   [
@@ -35,3 +38,23 @@ test("a page shows the output of `console`'s methods", async () => {
     assert.match(unescape((await outputAsHtml()).replace(/<.*?>/g, '')).trim(), expected);
   }
 });
+
+for (const host of ['Node', 'a page']) {
+  test(`a check limits every method of the console of ${host}`, async (t) => {
+    const original = console;
+    t.after(() => (globalThis.console = original));
+    Reflect.set(globalThis, 'postMessage', () => {});
+    const write = (text: Buffer, _: unknown, done: () => void) => [print(String(text)), done()];
+    for (const name of ['dir', 'dirxml', 'table', 'count', 'trace', 'group'] as const) {
+      clearOutput();
+      globalThis.console = new Console(new Writable({ write }));
+      if (host === 'a page') captureConsole();
+      const check = () => {
+        for (let i = 0; i < 50; i++) console[name]('MINE');
+        return passed('');
+      };
+      await judge({ check }, 1);
+      assert.equal((await outputAsHtml()).match(/MINE/g)?.length, 20, name);
+    }
+  });
+}
