@@ -9,6 +9,7 @@ import { BASE, button, cellOf, download, type Site, textOf, type } from './site'
 const NAME = 'exercises/1-what-the-storage-refused';
 const RIGHT = "const scenario1: Ending = { finalBalance: 150, refused: 'nothing' };";
 const first = (page: Page) => cellOf(page, 'ts-const-scenario1-ending');
+const savedNotice = (page: Page) => page.getByText('Your edits are saved in this browser.');
 const second = (page: Page) => cellOf(page, 'ts-const-scenario2-ending');
 
 /** TypeScript takes a second to start, and saving doesn't need it. */
@@ -30,6 +31,20 @@ export function testSavedWork(site: Site): void {
     assert.equal(await textOf(first(page)), RIGHT);
   });
 
+  test('Ctrl+S and ⌘S say that the work is saved, instead of going to the browser', async () => {
+    const page = await openWithoutTypes(site);
+    await page.evaluate(
+      "addEventListener('keydown', (e) => (self.isHandled = e.defaultPrevented))",
+    );
+    for (const key of ['Control+s', 'Meta+s']) {
+      await type(first(page), RIGHT);
+      assert.equal(await savedNotice(page).count(), 0);
+      await page.keyboard.press(key);
+      assert.ok(await savedNotice(page).isVisible());
+      assert.ok(await page.evaluate('isHandled'));
+    }
+  });
+
   const STORAGES = {
     full: `for (let size = 2 ** 22, key = 0; size >= 1; ) {
       try { localStorage.setItem(key++, 'x'.repeat(size)) } catch { size /= 2 } }`,
@@ -42,6 +57,8 @@ export function testSavedWork(site: Site): void {
       await page.addInitScript(script);
       await page.reload();
       await type(first(page), RIGHT);
+      await page.keyboard.press('Control+s');
+      assert.equal(await savedNotice(page).count(), 0);
       await page.keyboard.press('Shift+Enter');
       await page.getByText('Right.', { exact: true }).waitFor();
       const zip = unzipSync(

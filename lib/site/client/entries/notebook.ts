@@ -3,6 +3,7 @@ import { Cell } from '../page/cell';
 import { connectCopyButtons } from '../page/copy';
 import { showGrade } from '../page/grade';
 import { revealPredictions, revealWhilePrinting } from '../page/reveal';
+import { confirmSaveKey } from '../page/save-key';
 import { connectField, showOrphans } from '../page/saved-field';
 import { Session } from '../page/session';
 import { find, findAll } from '../site';
@@ -46,6 +47,7 @@ showOrphans(
 store.watch(() => session.showSavedVerdicts());
 for (const section of findAll('section.grade')) void showGrade(section);
 offerDownloads();
+confirmSaveKey();
 connectCopyButtons();
 if (kind !== 'solution') trackReading(notebook);
 revealPredictions(cells, session);
