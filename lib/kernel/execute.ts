@@ -32,10 +32,15 @@ import {
   findIgnoredRedefinitions,
   type IgnoredRedefinition,
 } from './notebook/ignored-redefinitions';
-import { checksQuestion, lacksCheck, RENAME_CHECK, RESTORE_CHECK } from './notebook/missing-check';
+import {
+  checksQuestion,
+  describeMissingCheck,
+  RENAME_CHECK,
+  SAVE_IF_MOVED,
+} from './notebook/missing-check';
 import { findOutdated } from './notebook/outdated-names';
 import type { Outline } from './compiler/outline';
-import { cellsInRequest, readSavedCells } from './notebook/saved-cells';
+import { cellsInRequest, readSavedCells, type SavedCells } from './notebook/saved-cells';
 import type { Sockets } from './protocol/sockets';
 import { stopMainThread } from './runner/stop';
 import { CellSyntaxError } from './compiler/syntax-error';
@@ -213,16 +218,20 @@ export class Executor {
     return outcome;
   }
 
-  #explainMissingCheck({ cellId = '', source, notebook }: CellRequest): void {
-    // A learner may have moved the check into a cell of its own.
-    const sources = [source, ...(notebook?.code.values() ?? [])];
-    if (lacksCheck(cellId, sources)) this.#showNotice(RESTORE_CHECK);
+  #notebookOf({ notebook }: CellRequest): SavedCells | undefined {
+    return notebook ?? readSavedCells(this.#folder);
+  }
+
+  #explainMissingCheck(cell: CellRequest): void {
+    const { cellId = '', source } = cell;
+    const notice = describeMissingCheck(cellId, source, () => this.#notebookOf(cell)?.code);
+    if (notice) this.#showNotice(cell.notebook ? notice : `${notice} ${SAVE_IF_MOVED}`);
     const origin = checksQuestion(source) && this.#history.validOriginOf('check');
     if (origin && !origin.imports.includes('check')) this.#showNotice(RENAME_CHECK);
   }
 
   async #findOutdated(cell: CellRequest, outline: Outline): Promise<CellError | undefined> {
-    const notebook = cell.notebook ?? readSavedCells(this.#folder);
+    const notebook = this.#notebookOf(cell);
     const outdated = findOutdated({ ...cell, notebook }, outline, this.#history);
     if (!outdated) return undefined;
     const error = describeOutdated(outdated);
@@ -232,8 +241,7 @@ export class Executor {
   /** Adds to an error about a missing name the file from which its definition can be copied, if there is one. */
   async #offerRecovery(error: CellError, name: string, cell: CellRequest): Promise<CellError> {
     const { findDeleted } = await import('./notebook/passed-answers');
-    const { code = new Map<string, string>() } =
-      cell.notebook ?? readSavedCells(this.#folder) ?? {};
+    const { code = new Map<string, string>() } = this.#notebookOf(cell) ?? {};
     const files = findDeleted(name, [cell.source, ...code.values()], this.#folder);
     return withRecovery(error, name, files);
   }
@@ -309,7 +317,10 @@ export class Executor {
       this.#areTypesChecked = false;
     }
     if (!diagnostics?.length) return undefined;
-    const error = describeDiagnostics(diagnostics, cell.source);
+    const { namesAbove } = await import('./notebook/cell-facts');
+    const code = this.#notebookOf(cell)?.code;
+    const defined = code && namesAbove(cell.cellId, code);
+    const error = describeDiagnostics(diagnostics, cell.source, defined);
     // After a restart, a deleted definition is only a name that TypeScript can't find.
     const name = unknownNameIn(diagnostics);
     return name ? this.#offerRecovery(error, name, cell) : error;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { CELLS } from './test/cells';
-import { startKernel } from './test/kernel';
+import { startKernel, textOf } from './test/kernel';
 
 let kernel: Awaited<ReturnType<typeof startKernel>>;
 before(async () => (kernel = await startKernel()));
@@ -44,6 +44,13 @@ test('an unknown name says that the cells above have to run first', async () => 
     assert.match((await kernel.run(code)).output, /cells above have to run first/);
   }
   assert.doesNotMatch((await kernel.run('const text: string = 1')).output, /cells above/);
+});
+
+test('an unknown name gets no advice to run the cells above if none of them defines it', async () => {
+  const notebook = { above: "'AAPB'", mine: 'const unquoted = AAPB;', below: 'const AAPB = 1;' };
+  const output = (await kernel.runInNotebook('mine', notebook)).map(textOf).join();
+  assert.match(output, /Cannot find name 'AAPB'/);
+  assert.doesNotMatch(output, /cells above/);
 });
 
 test("a stopped cell's interval is cleared, and an earlier cell's is not", async () => {

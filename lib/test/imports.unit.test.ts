@@ -55,9 +55,12 @@ const LAYERS: Record<string, Record<string, string[]>> = {
 };
 /** The kernel's files that the pages may import. They have to work in a browser. */
 const SHARED_WITH_PAGES = [
+  'kernel/compiler/comments.ts',
+  'kernel/compiler/hints.ts',
   'kernel/compiler/names.ts',
   'kernel/compiler/references.ts',
   'kernel/compiler/syntax-error.ts',
+  'kernel/notebook/check-lines.json',
   'kernel/notebook/ignored-redefinitions.ts',
   'kernel/notebook/missing-check.ts',
   'kernel/notebook/origin.ts',

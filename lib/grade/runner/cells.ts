@@ -1,5 +1,6 @@
 // Inspects cells with regular expressions instead of a parser, because a cell may be half-typed or
 // may crash the compiler.
+import { withoutComments } from '../../kernel/compiler/comments';
 import { manifest, type ManifestEntry } from '../../manifest';
 import type { Question } from '../checks/question';
 import { questions } from '../questions';
@@ -70,17 +71,6 @@ export function isBlank(cells: Cell[], question: Question): boolean {
   const rest = code.replace(stub, '').replaceAll(`await ${answer}(`, '');
   return stub.test(code) && !rest.includes(answer) && !checkCall(id).test(rest);
 }
-
-/**
- * Removes the comments from code, but keeps their line breaks so that line numbers stay the same.
- */
-export function withoutComments(source: string): string {
-  return source.replace(STRING_OR_COMMENT, (text) =>
-    text.startsWith('/') ? text.replace(/.+/g, '') : text,
-  );
-}
-
-const STRING_OR_COMMENT = /'[^'\n]*'|"[^"\n]*"|`[^`]*`|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
 
 function codeOf(cells: Cell[]): string {
   return cells

@@ -108,10 +108,11 @@ export class LanguageServer {
     void ended.then(() => server.dispose());
     server.onRequest('workspace/configuration', ({ items }) => items.map(() => SETTINGS));
     server.listen();
+    const diagnostic = { relatedInformation: true };
     await server.sendRequest('initialize', {
       processId: process.pid,
       rootUri: pathToFileURL(this.folder).href,
-      capabilities: { textDocument: { hover: MARKDOWN, signatureHelp: MARKDOWN } },
+      capabilities: { textDocument: { hover: MARKDOWN, signatureHelp: MARKDOWN, diagnostic } },
       initializationOptions: { disablePushDiagnostics: true, userPreferences: SETTINGS },
     });
     await server.sendNotification('initialized', {});

@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
+import { withHints } from './hints';
 import { LanguageServer, type Responses } from './language-server';
 import { type DeclaredName, wordsOf } from './names';
 
@@ -72,8 +73,10 @@ export class Types {
         const isImplicitAny = code >= 7005 && code <= 7057;
         return severity === 1 && !isImplicitAny && start.line >= 1 && start.line <= lines;
       })
-      .map(({ message, code, range: { start } }) => {
-        return { message, code, line: start.line, column: start.character + 1 };
+      .map(({ message, code, range: { start }, relatedInformation = [] }) => {
+        const related = relatedInformation.map((each) => each.message);
+        const place = { line: start.line, column: start.character + 1 };
+        return { message: withHints(message, related), code, ...place };
       });
   }
 

@@ -1,5 +1,6 @@
 // Describes what a cell defines and what it refers to, including types, without running it.
 import memoize from 'lodash/memoize';
+import takeWhile from 'lodash/takeWhile';
 import { type Node, parseSync, type Program, type StaticImport, Visitor } from 'oxc-parser';
 import { compileCell } from '../compiler/compile';
 import { boundNames, declaredNames, wordsOf } from '../compiler/names';
@@ -99,4 +100,10 @@ function namesInTypes(program: Program): string[] {
     TSTypeParameter: ({ name }) => parameters.add(name.name),
   }).visit(program);
   return [...names].filter((name) => !parameters.has(name));
+}
+
+/** Returns the names that the cells above a cell define. If the cell isn't among `code`, all cells count. */
+export function namesAbove(cellId: string | undefined, code: Map<string, string>): string[] {
+  const above = takeWhile([...code], ([id]) => id !== cellId);
+  return above.flatMap(([, source]) => factsOf(source).definitions.map(({ name }) => name));
 }

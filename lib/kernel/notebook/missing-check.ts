@@ -1,18 +1,67 @@
 // Recognises the edits after which a check gives no verdict.
+import { withoutComments } from '../compiler/comments';
+import { wordsOf } from '../compiler/names';
+import checkLines from './check-lines.json';
 
-export const RESTORE_CHECK =
-  "This cell's check is missing, so your answer isn't checked. Copy your answer, and press Ctrl+Z (⌘Z on a Mac) in the cell until its original code returns, including `await check…`. Then paste your answer over only the code that it replaces. If you can't undo, `npm run reset -- NUMBER` restores the notebook with that number, and keeps a copy of yours.";
+/** By a cell's id, the line that calls its check, followed by the imports that the cell needs. */
+const CHECKS: Record<string, string[]> = checkLines;
+const DEFINITION = /\bimport\s[^'"]*|^(?:async )?(?:const|let|function|type|interface) \w+/gm;
+
+const UNCOMMENT_PUZZLE =
+  "Your design isn't checked, because the call to `findTheRace` is commented out. Uncomment that call, and run the cell again.";
+
+export const SAVE_IF_MOVED =
+  'If another cell already calls the check, ignore this notice, and save the notebook.';
 
 export const RENAME_CHECK =
   "Your code defines its own `check`, which hides the course's `check` function. Rename yours, run its cell, and then run this cell again.";
 
-/** Returns whether a cell's id names a check, as `ts-task-token` and `ts-check-1-6-…` do, that none of the sources calls. */
-export function lacksCheck(cellId: string, sources: string[]): boolean {
-  const task = /^ts-(?:task|challenge)-([a-z-]+)$/.exec(cellId)?.[1].replaceAll('-', '');
-  const question = /^ts-(?:await-)?check-(\d+-\d+)/.exec(cellId)?.[1].replace('-', '\\.');
-  const call = task ? `check\\w*${task}\\s*\\(` : question && `check\\s*\\(\\s*.${question}`;
-  return call !== undefined && !new RegExp(call, 'i').test(sources.join());
+/**
+ * Says how to restore a cell's check, if the check is missing or commented out and no other cell calls it.
+ *
+ * @param readNotebook returns the code of all cells by their ids, which may lack the latest edits
+ */
+export function describeMissingCheck(
+  cellId: string,
+  source: string,
+  readNotebook?: () => Map<string, string> | undefined,
+): string | undefined {
+  const code = withoutComments(source);
+  if (source.includes('findTheRace(') && !code.includes('findTheRace(')) return UNCOMMENT_PUZZLE;
+  const [call, ...imports] =
+    CHECKS[cellId] ?? Object.values(CHECKS).find(([each]) => source.includes(each)) ?? [];
+  if (!call || hasCall(code, call)) return undefined;
+
+  // If only the call is gone, it may be in a cell that isn't saved yet, so this cell's saved code counts.
+  const mayHaveMoved = defines(code, call.split(/\W/)[1]) && !hasCall(source, call);
+  const others = [...(readNotebook?.() ?? [])].filter(([id]) => id !== cellId || mayHaveMoved);
+  const all = [code, ...others.map(([, each]) => withoutComments(each))].join('\n');
+  if (hasCall(all, call)) return undefined;
+
+  // An exercise imports `check` in its first cell, whereas a task has its own imports.
+  const scope = checksQuestion(call) ? all : code;
+  const isMissing = (name: string): boolean =>
+    wordsOf(`${code} ${call}`).has(name) && !defines(scope, name);
+  const missing = imports.flatMap((line) => narrowImport(line, isMissing) ?? []).join(' ');
+  const addImports = missing && `\`${missing}\` as its first line, and `;
+  return `Your answer isn't checked, because this cell's check is missing or commented out. Run the cell again with ${addImports}\`${call}\` as its last line.`;
 }
+
+/** Returns an import with only the wanted names, because importing a name twice is an error. */
+function narrowImport(line: string, isWanted: (name: string) => boolean): string | undefined {
+  const [start, list, end] = line.split(/ [{}] /);
+  const wanted = list.split(', ').filter((each) => isWanted(each.split(' ').at(-1)!));
+  return wanted.length > 0 ? `${start} { ${wanted.join(', ')} } ${end}` : undefined;
+}
+
+/** Returns whether some code calls the same check as `call` does, with any answer. */
+function hasCall(code: string, call: string): boolean {
+  const [start] = /\w+\(('.*')?/.exec(call)!;
+  return code.replace(/\s/g, '').replace(/["`]/g, "'").includes(start);
+}
+
+const defines = (code: string, name: string): boolean =>
+  wordsOf(code.match(DEFINITION)?.join() ?? '').has(name);
 
 /** Returns whether a cell is the check of an exercise's question. */
 export const checksQuestion = (source: string): boolean => /^await check\('\d+\.\d+'/.test(source);

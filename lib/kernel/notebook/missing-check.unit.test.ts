@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { directoryWith } from '../../grade/runner/test/fixtures';
 import { cellsOf, readNotebook } from '../../test/lessons/cells';
 import { needsShipped, NOTEBOOKS } from '../../test/shipped';
 import { newKernel, TYPE_ERROR } from '../test/in-process';
+
+const IMPORT = "import { check } from '../lib';";
+const codeIn = (notice: string) => [...notice.matchAll(/`(.*?)`/g)].map(([, code]) => code);
 
 async function noticesOf(
   cellId: string,
@@ -25,10 +29,54 @@ test(
       // The type error keeps the check from running.
       const whole = `${source}\n${TYPE_ERROR}`;
       assert.equal(await noticesOf(id, { [id]: whole }), '', id);
-      assert.match(await noticesOf(id, { [id]: whole.replace(call, '') }), /check is missing/, id);
+      const [line] = call.exec(source)!;
+      for (const edit of ['', '// $&', '/*\n$&\n*/']) {
+        const notice = await noticesOf(id, { first: IMPORT, [id]: whole.replace(call, edit) });
+        assert.deepEqual(codeIn(notice), [line], `check-lines.json needs the check of ${id}.`);
+        assert.match(notice, /^Your answer isn't checked(?!.*reset)/);
+      }
+      const imports = source.match(/^import .*/gm)?.join(' ') ?? IMPORT;
+      const usingAll = `[${JSON.stringify(imports.replaceAll('import', ''))}]`;
+      assert.deepEqual(codeIn(await noticesOf(id, { [id]: usingAll })), [imports, line], id);
     }
   },
 );
+
+test('the notice imports only the names that the cell uses and lacks', async () => {
+  const id = 'ts-task-votes';
+  const source = `import type { RedlockNode } from '../lib';\nfunction wait(node: RedlockNode) {}`;
+  const [imports] = codeIn(await noticesOf(id, { [id]: source }));
+  assert.equal(imports, "import { checkVotes } from '../lib';");
+});
+
+test("a commented-out check is noticed in a puzzle, and in a learner's own cell", async () => {
+  for (const mine of ['// findTheRace(puzzles.awsDns(design))', '// await checkBonus(payBonus)']) {
+    assert.match(await noticesOf('mine', { mine }), /isn't checked/);
+    assert.equal(await noticesOf('mine', { mine: `${mine}\n${mine.slice(3)}` }), '');
+  }
+});
+
+const ANSWER = `import { checkBonus } from '../lib';\nfunction payBonus() {} ${TYPE_ERROR}\n`;
+const CALL = 'await checkBonus(payBonus)';
+
+for (const [edit, source, saved, hasNotice] of [
+  ['moved, and saved', ANSWER, [ANSWER, CALL], false],
+  ['moved, but not saved', ANSWER, [ANSWER + CALL], false],
+  ['deleted, and saved', ANSWER, [ANSWER], true],
+  ['commented out, but not saved', `${ANSWER}// ${CALL}`, [ANSWER + CALL], true],
+  ['pasted over, but not saved', 'function payBonus() {}', [ANSWER + CALL], true],
+] as const) {
+  test(`in another Jupyter, a check that is ${edit}, gets ${hasNotice ? 'a' : 'no'} notice`, async (t) => {
+    const ids = ['ts-task-bonus', 'added'];
+    const cells = saved.map((code, i) => ({ id: ids[i], cell_type: 'code', source: code }));
+    const directory = directoryWith(t, { 'a.ipynb': JSON.stringify({ cells }) });
+    t.mock.method(process, 'cwd', () => directory);
+    process.env.JPY_SESSION_NAME = 'a.ipynb';
+    t.after(() => delete process.env.JPY_SESSION_NAME);
+    const { notices } = await newKernel().execute(source, { cellId: ids[0] });
+    assert.equal(notices.join().includes("isn't checked"), hasNotice);
+  });
+}
 
 test("a task's check may be in another cell, but a helper doesn't count as that check", async () => {
   const notebook = { 'ts-task-bonus': 'function checkBalance() {}', other: 'checkBalance()' };

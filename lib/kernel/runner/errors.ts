@@ -47,14 +47,19 @@ const MOVE_BACK =
   "This notebook imports '../lib', so it runs only in a directory beside the course's lib. Move it back into notebooks or exercises, and then shut down its kernel and open it again.";
 
 /** Returns the message for a cell's first five type errors, each with the line that it refers to. */
-export function describeDiagnostics(diagnostics: Diagnostic[], source: string): CellError {
+export function describeDiagnostics(
+  diagnostics: Diagnostic[],
+  source: string,
+  namesAbove?: string[],
+): CellError {
   const traceback = diagnostics
     .slice(0, 5)
     .flatMap(({ message, code, line, column }) => [
       `line ${line}: ${message} (TS${code})`,
       ...pointAt(source, line, column),
     ]);
-  if (diagnostics.some(({ code }) => UNKNOWN_NAME.includes(code))) traceback.push(RUN_ABOVE);
+  const unknown = diagnostics.flatMap((each) => unknownNameIn([each]) ?? []);
+  if (unknown.some((name) => !namesAbove || namesAbove.includes(name))) traceback.push(RUN_ABOVE);
   if (diagnostics.some(({ message }) => message.startsWith("Cannot find module '../lib'"))) {
     traceback.push(MOVE_BACK);
   }

@@ -57,6 +57,7 @@ test('an unknown name is found among other type errors', () => {
     ];
     assert.equal(unknownNameIn(all), 'b');
     assert.match(describeDiagnostics(all, '\nb').traceback.at(-1)!, /Run All Above/);
+    assert.match(describeDiagnostics(all, '\nb', ['d']).traceback.at(-1)!, /Run All Above/);
   }
 });
 

@@ -6,6 +6,19 @@ export const CELLS: Record<string, [...cells: string[], shows: string | RegExp]>
     '[a, readA()]',
     '[ 2, 2 ]',
   ],
+  "a promise in a condition gets the compiler's hint": [
+    'const readRow = async () => ({ total: 1 });',
+    'if (readRow()) {}',
+    /defined\. Did you forget to use 'await'\? \(TS2801\)/,
+  ],
+  "a promise's missing field gets the compiler's hint": [
+    'Promise.resolve({ total: 1 }).total',
+    /Did you forget to use 'await'\? \(TS2339\)/,
+  ],
+  'a type error leaves out related messages that only point to a place': [
+    'const row: { total: number } = {};',
+    /number; }'\. \(TS2741\)/,
+  ],
   'an object is made of names of other cells': [
     'const b = 2;',
     'const c = 3;',

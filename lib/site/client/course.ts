@@ -55,3 +55,7 @@ export const checkIn = (source: string): string | undefined =>
 /** Returns a cell's code as a grade sees it. A challenge counts as empty, so it can't cost a point. */
 export const gradedSource = (original: string, present = original): string =>
   isTask(original) ? '' : present;
+
+/** Returns what a message calls a cell, because a page doesn't number its cells. */
+export const nameOfCell = (source: string): string =>
+  `the cell that begins with “${source.trim().split('\n')[0]}”`;

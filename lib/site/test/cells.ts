@@ -30,7 +30,7 @@ const EXCEPTIONS: Record<string, RegExp> = {
   // It words these errors differently.
   'decorators are refused with their line': /line 2: Unexpected character '@'/,
   "an error's stack names the learner's own lines, its cause and its own fields":
-    /Error: no\n {4}at line 1\n {4}caused by RangeError: far/,
+    /Error: no\n {4}at line \d of the cell that begins with “.+”\n {4}at line 1\n {4}caused by RangeError: far/,
 };
 
 const PAGE_CELLS: typeof CELLS = {

@@ -13,7 +13,7 @@ import { run, type Site } from './site';
 import { FIRST_RELEASE, needsHistory, releasedNotebooks } from '../../test/release';
 
 export function testReading(site: Site): void {
-  test('a lesson is read and run with less than 0.46 MB', async (t) => {
+  test('a lesson is read and run with less than 0.47 MB', async (t) => {
     const page = await site.open('notebooks/00-start-here.html');
     const bytes = () =>
       site.requested.reduce(
@@ -26,7 +26,7 @@ export function testReading(site: Site): void {
     assert.equal(await cell.locator('.error').textContent(), '');
     assert.notEqual(await cell.locator('.result').innerText(), '');
     t.diagnostic(`${toRead} bytes to read, ${bytes()} to run`);
-    assert.ok(bytes() < 460_000, `${bytes()} bytes`);
+    assert.ok(bytes() < 470_000, `${bytes()} bytes`);
   });
 
   test('a printout has all answers and results, and the page hides them again', async () => {

@@ -66,10 +66,28 @@ export function testVerdicts(site: Site): void {
   test('an answer that is pasted over its check says how to restore that check', async () => {
     const task = cellOf(await withoutTypes(await site.open(`${LESSON}.html`)), TASK);
     const pasted = SOLVED.split('\n\n')[1];
-    for (const source of [pasted, `${pasted}\nmissing();`]) {
-      assert.match(await answer(task, source), /^\? Not checked.*check is missing.*Reset/);
+    for (const source of [pasted, `${pasted}\nmissing();`, SOLVED.replace(/^await/m, '// $&')]) {
+      assert.match(await answer(task, source), /^\? Your answer isn.t checked/);
     }
-    assert.match(await answer(task, SOLVED), /^✓ Right/);
+    await answer(task, pasted);
+    const [imports, call] = await task.locator('.result code').allTextContents();
+    assert.match(await answer(task, [imports, pasted, call].join('\n')), /^✓ Right/);
+  });
+
+  test("a puzzle whose last call is commented out says that it isn't checked", async () => {
+    const page = await withoutTypes(await site.open(`${REDIS_LESSON}.html`));
+    const puzzle = page.locator('section.puzzle').first();
+    const source = (await textOf(puzzle)).replace(/^findTheRace\([^]*/m, '/* $& */');
+    assert.match(await answer(puzzle, source), /^\? Your design isn.t checked/);
+  });
+
+  test('long printed text scrolls, and the failure below it stays while the reader types', async () => {
+    const task = cellOf(await withoutTypes(await site.open(`${LESSON}.html`)), TASK);
+    const wrong = SOLVED.replace('await wait(0);', '');
+    await answer(task, `for (let i = 0; i < 2000; i++) console.log(i);\n${wrong}`);
+    assert.ok((await task.locator('.result > pre').boundingBox())!.height < 500);
+    await type(task, wrong);
+    assert.match((await resultOf(task))!, /1999\s+✗ Not yet/);
   });
 
   test("a download without a network warns that it can't be graded", async () => {

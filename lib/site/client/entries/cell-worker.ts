@@ -12,6 +12,8 @@ import { runCell } from '../worker/run-cell';
 const IN_BACKGROUND =
   "This error comes from code that nothing was waiting for. If you called an `async` function without `await`, add `await` before that call. Otherwise, the cause may be a timer, even an earlier cell's timer. A timer keeps running after you delete its code, so to end it, reload the page.";
 
+/** The code with which each cell last ran, by the cell's position. */
+const sources: string[] = [];
 let failCell: (error: unknown) => void = () => {};
 
 const plain = ({ result, message }: PlainVerdict): PlainVerdict => ({ result, message });
@@ -26,11 +28,13 @@ printErrorsWithMessages();
 onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
   for (const id of Object.keys(verdicts)) delete verdicts[id];
   clearOutput();
+  sources[request.index] = request.source;
+  const describe = (thrown: unknown): string => describeError(thrown, request.index, sources);
   let verdict: PlainVerdict | undefined;
   let passes = false;
   let notices: string[] = [];
   const error = await new Promise<string | undefined>((resolve) => {
-    failCell = (thrown) => resolve(`${describeError(thrown, request.index)}\n${IN_BACKGROUND}`);
+    failCell = (thrown) => resolve(`${describe(thrown)}\n${IN_BACKGROUND}`);
     runCell(request)
       .then(({ result, notices: found }) => {
         notices = found;
@@ -38,7 +42,7 @@ onmessage = async ({ data: request }: MessageEvent<RunRequest>) => {
         passes = isPass(result);
         resolve(undefined);
       })
-      .catch((thrown: unknown) => resolve(describeError(thrown, request.index)));
+      .catch((thrown: unknown) => resolve(describe(thrown)));
   });
   postMessage({
     type: 'outcome',

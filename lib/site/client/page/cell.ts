@@ -1,5 +1,6 @@
 import { HEADS, prose } from '../../../grade/checks/verdict';
-import { isTask, type Needs } from '../course';
+import { describeMissingCheck } from '../../../kernel/notebook/missing-check';
+import { isTask, nameOfCell, type Needs } from '../course';
 import { withThemedText } from '../draw/themed-text';
 import { typeset } from '../draw/typeset';
 import { element, find } from '../site';
@@ -50,14 +51,16 @@ export class Cell {
   /** What a message calls this cell. */
   get name(): string {
     if (this.question) return `the check of question ${this.question}`;
-    return `the cell that begins with “${this.source.trim().split('\n')[0]}”`;
+    return nameOfCell(this.source);
   }
 
   /** The symbol of the result's verdict, if it has one. A review's verdict follows a line of credit. */
   get verdictSymbol(): string | undefined {
     const result = this.part('result');
     const afterCredit = this.isTask ? result.querySelector('p + p')?.textContent : '';
-    return (VERDICT.exec(result.textContent) ?? VERDICT.exec(afterCredit ?? ''))?.[0].trim();
+    const afterPrinted = result.querySelector(':scope > pre + *')?.textContent;
+    const texts = [afterPrinted, result.textContent, afterCredit];
+    return texts.map((text) => VERDICT.exec(text ?? '')?.[0].trim()).find(Boolean);
   }
 
   get isPuzzle(): boolean {
@@ -101,6 +104,13 @@ export class Cell {
     // give away an answer.
     if (this.isShown) this.part('result').innerHTML = html;
     if (this.isShown && this.explanation) this.explanation.open = true;
+  }
+
+  /** Shows an outcome below the advice to restore the cell's check, and returns false if no check is missing. */
+  showIfUnchecked(outcome: Outcome): boolean {
+    const advice = describeMissingCheck(this.section.id, this.source);
+    if (advice) this.show({ ...outcome, html: drawProse(`? ${advice}`) + outcome.html });
+    return Boolean(advice);
   }
 
   warnOfLateOutput(): void {

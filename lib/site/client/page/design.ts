@@ -44,6 +44,7 @@ export class Design {
     if (result.stopped) return this.showKnown(result.error);
     this.isUnchecked = false;
     const { cell, mark } = this;
+    if (!result.passes && cell.showIfUnchecked(result)) return;
     // An earlier board or verdict stays, because the reader needs it while they fix the error.
     const needsAdvice = result.error && !result.html && !cell.verdictSymbol;
     cell.show(needsAdvice ? { ...result, html: drawProse(FIX_THE_ERROR) } : result);

@@ -1,5 +1,4 @@
 import { HEADS } from '../../../grade/checks/verdict';
-import { lacksCheck } from '../../../kernel/notebook/missing-check';
 import { checkIn } from '../course';
 import { findAll } from '../site';
 import type { TaskMark } from '../work/task-marks';
@@ -7,8 +6,6 @@ import { type Cell, drawProse, FIX_THE_ERROR } from './cell';
 import type { RunResult } from './runner';
 
 const NOT_CHECKED = '? **Not checked.** Run the cell to check your answer.';
-const NO_CHECK =
-  "? **Not checked.** This cell's check is missing. Copy your answer, and press **Reset** to restore the check and the imports. Then paste your answer over only the code that it replaces.";
 
 /** Keeps the verdict below a task in step with the task's text, also after a reload. */
 export class Task {
@@ -46,8 +43,7 @@ export class Task {
     // Text that was pasted from another task calls that task's check, and doesn't solve this one.
     const isOwnCheck = checkIn(cell.source) === checkIn(cell.draft.original);
     if (outcome.verdict && isOwnCheck) mark.save(outcome.verdict);
-    if (!outcome.verdict && lacksCheck(cell.section.id, [cell.source]))
-      return cell.show({ ...outcome, html: drawProse(NO_CHECK) + outcome.html });
+    if (!outcome.verdict && cell.showIfUnchecked(outcome)) return;
     const hasOnlyError = outcome.error && !outcome.html;
     const advice = outcome.stopped ? NOT_CHECKED : FIX_THE_ERROR;
     if (hasOnlyError && cell.verdictSymbol !== '✗') this.showText(advice, outcome.error);

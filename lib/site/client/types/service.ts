@@ -1,4 +1,5 @@
 import ts from 'typescript-6'; // TypeScript 7 is a native program, so it can't run in a browser.
+import { withHints } from '../../../kernel/compiler/hints';
 import { adviceOnQuotes } from '../../../kernel/compiler/syntax-error';
 import type { Answers, CellInPage, Problem, Span } from './messages';
 
@@ -48,11 +49,13 @@ export class TypeService {
     const source = cell.sources[cell.index];
     const syntactic = this.service.getSyntacticDiagnostics(file);
     const found = syntactic.length > 0 ? syntactic : this.service.getSemanticDiagnostics(file);
-    const problems = found.flatMap(({ start = 0, length = 0, code, messageText }) => {
+    const problems = found.flatMap((diagnostic) => {
+      const { start = 0, length = 0, code, relatedInformation = [] } = diagnostic;
       if (start < offset || isImplicitAny(code) || MISSING_ON_PAGES.includes(code)) return [];
       const span = spanOf({ start, length }, offset);
       const line = source.slice(0, span.from).split('\n').length;
-      return { ...span, line, code, message: ts.flattenDiagnosticMessageText(messageText, '\n') };
+      const message = withHints(textOf(diagnostic), relatedInformation.map(textOf));
+      return { ...span, line, code, message };
     });
     if (syntactic.length === 0) return problems;
     // As in the kernel, only the first syntax error is shown, because the others usually follow from it.
@@ -99,6 +102,9 @@ export class TypeService {
     return { file: fileOf(index), offset: headers[index].length };
   }
 }
+
+const textOf = ({ messageText }: ts.DiagnosticRelatedInformation): string =>
+  ts.flattenDiagnosticMessageText(messageText, '\n');
 
 const fileOf = (index: number) => `/notebooks/cell-${index}.ts`;
 

@@ -1,16 +1,22 @@
 // Makes errors read the same in Chromium, Firefox and Safari.
+import uniqBy from 'lodash/uniqBy';
 import { inspect } from 'node-inspect-extracted';
+import { nameOfCell } from '../course';
 
 /** A line of a stack in Firefox and Safari: the function, which may have no name, and its location. */
 const FRAME = /^(.*?)@(.*)$/gm;
 
-/** Returns the text for an error, with the line that caused it in the cell at `index`. */
-export function describeError(error: unknown, index: number): string {
+/** Returns the text for an error of the cell at `index`, with the innermost line of each cell in its stack. */
+export function describeError(error: unknown, index: number, sources: string[]): string {
   if (!(error instanceof Error)) return `Thrown: ${inspect(error, { customInspect: false })}`;
   if (error instanceof SyntaxError && error.message.startsWith('line ')) return error.message;
-  const line = new RegExp(`\\bcell-${index}:(\\d+)`).exec(error.stack ?? '')?.[1];
+  const frames = [...String(error.stack).matchAll(/\bcell-(\d+):(\d+)/g)];
+  const lines = uniqBy(frames, ([, cell]) => cell).map(([, cell, line]) => {
+    const place = Number(cell) === index ? '' : ` of ${nameOfCell(sources[Number(cell)] ?? '')}`;
+    return `\n    at line ${line}${place}`;
+  });
   const cause = error.cause instanceof Error ? `\n    caused by ${headline(error.cause)}` : '';
-  return `${headline(error)}${line ? `\n    at line ${line}` : ''}${cause}`;
+  return `${headline(error)}${lines.join('')}${cause}`;
 }
 
 /**
