@@ -100,9 +100,7 @@ const EXPERIMENTS: Experiment[] = [
   },
   {
     lesson: '23',
-    edits: [
-      ['dataTable([', "dataTable([outcomes({ name: 'halve', apply: (n) => n / 2 }, subtract(20)),"],
-    ],
+    edits: [['\n];', "\noutcomes({ name: 'halve', apply: (n) => n / 2 }, subtract(20))];"]],
     shows: /halve +subtract 20 +30 ✓ +40 ✗ +80 ✗/,
   },
 ];
