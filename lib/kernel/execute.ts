@@ -179,6 +179,7 @@ export class Executor {
       this.#history.record(cell, outline);
       return { error };
     };
+    if (!isHidden) this.#explainMissingCheck(cell);
     let compiled: CompiledCell;
     let outline: Outline;
     try {
@@ -196,7 +197,7 @@ export class Executor {
     }
     let obstacle = isHidden ? undefined : await this.#runEarlierCells(cell, outline);
     obstacle ??= await this.#findOutdated(cell, outline);
-    if (!obstacle && !isHidden) this.#explainMissingCheck(cell);
+    if (!obstacle && !isHidden) this.#explainHiddenCheck(source);
     obstacle ??= await this.#findTypeErrors(cell, compiled.names);
     if (obstacle || this.#isStopped) return refuse(outline, obstacle ?? STOPPED);
 
@@ -226,6 +227,9 @@ export class Executor {
     const { cellId = '', source } = cell;
     const notice = describeMissingCheck(cellId, source, () => this.#notebookOf(cell)?.code);
     if (notice) this.#showNotice(cell.notebook ? notice : `${notice} ${SAVE_IF_MOVED}`);
+  }
+
+  #explainHiddenCheck(source: string): void {
     const origin = checksQuestion(source) && this.#history.validOriginOf('check');
     if (origin && !origin.imports.includes('check')) this.#showNotice(RENAME_CHECK);
   }

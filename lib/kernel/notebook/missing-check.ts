@@ -10,6 +10,9 @@ const DEFINITION = /\bimport\s[^'"]*|^(?:async )?(?:const|let|function|type|inte
 const UNCOMMENT_PUZZLE =
   "Your design isn't checked, because the call to `findTheRace` is commented out. Uncomment that call, and run the cell again.";
 
+const CLEAR_CELL =
+  "If you typed an answer here, move it to the answer's own cell, and delete anything else here. ";
+
 export const SAVE_IF_MOVED =
   'If another cell already calls the check, ignore this notice, and save the notebook.';
 
@@ -44,7 +47,9 @@ export function describeMissingCheck(
     wordsOf(`${code} ${call}`).has(name) && !defines(scope, name);
   const missing = imports.flatMap((line) => narrowImport(line, isMissing) ?? []).join(' ');
   const addImports = missing && `\`${missing}\` as its first line, and `;
-  return `Your answer isn't checked, because this cell's check is missing or commented out. Run the cell again with ${addImports}\`${call}\` as its last line.`;
+  // A second definition that stayed in a question's check would override the answer above it.
+  const clear = checksQuestion(call) && cellId in CHECKS && code.trim() ? CLEAR_CELL : '';
+  return `Your answer isn't checked, because this cell's check is missing or commented out. ${clear}Run this cell again with ${addImports}\`${call}\` as its last line.`;
 }
 
 /** Returns an import with only the wanted names, because importing a name twice is an error. */

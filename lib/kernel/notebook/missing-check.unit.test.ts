@@ -42,6 +42,13 @@ test(
   },
 );
 
+test("text over a question's check has to leave that cell, even if it doesn't compile", async () => {
+  const id = 'ts-check-1-5-myordering';
+  for (const typed of ["const myOrdering = 'AABB';", 'the balance is 150']) {
+    assert.match(await noticesOf(id, { [id]: typed }), /move it to.*check\('1.5', myOrdering\)/);
+  }
+});
+
 test('the notice imports only the names that the cell uses and lacks', async () => {
   const id = 'ts-task-votes';
   const source = `import type { RedlockNode } from '../lib';\nfunction wait(node: RedlockNode) {}`;
