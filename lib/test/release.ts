@@ -23,6 +23,7 @@ export const RELEASES = {
   '1.7.0': '222b6db',
   '1.8.0': 'c4b35bf',
   '1.9.0': '1712f06',
+  '1.10.0': '1ce20ba',
 };
 
 const COMMITS = Object.values(RELEASES);
