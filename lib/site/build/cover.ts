@@ -1,4 +1,4 @@
-// Covers the explanation of a task or a puzzle, which would otherwise give its answer away.
+// Covers the explanation of a task, a puzzle or a prediction, which would otherwise give its answer away.
 import escape from 'lodash/escape';
 import { type DefaultTreeAdapterTypes as Tree, parseFragment } from 'parse5';
 import { EXPLANATION_SUFFIX } from '../client/course';
@@ -10,8 +10,8 @@ const SUMMARY =
  * Puts everything between the first run of folds and the next heading behind a "Continue" control.
  * The cover is itself a fold, so it opens without a script, and a browser can find text in it.
  *
- * @param html the rendered Markdown cell that follows the task or puzzle
- * @param cellId the id of the task or puzzle
+ * @param html the rendered Markdown cell that has the folds
+ * @param cellId the id of the task, puzzle or prediction
  */
 export function coverExplanation(html: string, cellId: string): string {
   const nodes = parseFragment(html, { sourceCodeLocationInfo: true }).childNodes.filter(isContent);

@@ -28,6 +28,13 @@ test('the text from the first run of folds to the next heading or cell is covere
   assert.equal(await coveredAfter(TASK, `${FOLD}\nOne.\n\n${FOLD}`), 'One. Show it Answer.');
 });
 
+test("a prediction's own text is covered only if its cell has the tag", async () => {
+  const prediction = { id: 'md-predict', cell_type: 'markdown', source: `Why?\n\n${FOLD}\nOne.` };
+  const metadata = { tags: ['covers-explanation'] };
+  assert.equal(await coveredAfter({ ...prediction, metadata }, `${FOLD}\nNo.`), 'One.');
+  assert.equal(await coveredAfter(prediction), undefined);
+});
+
 test('only a heading outside the folds and the code ends an explanation', async () => {
   const fold = FOLD.replace('Answer.', '## Answer');
   assert.equal(await coveredAfter(TASK, `${fold}\n~~~sh\n# One.\n~~~\n\nTwo.`), '# One. Two.');

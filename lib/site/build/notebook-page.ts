@@ -53,9 +53,10 @@ async function content(notebook: Notebook, { links, postgresSize }: Surroundings
   const drawn: string[] = [];
   for (const cell of cells) drawn.push(await draw[cell.type](cell));
   foldExplanations(cells, drawn);
-  for (const [index, { id, coversExplanation }] of cells.entries()) {
-    if (!coversExplanation || cells[index + 1]?.type !== 'markdown') continue;
-    drawn[index + 1] = coverExplanation(drawn[index + 1], id);
+  for (const [index, { id, type, coversExplanation }] of cells.entries()) {
+    const text = type === 'code' ? index + 1 : index;
+    if (!coversExplanation || cells[text]?.type !== 'markdown') continue;
+    drawn[text] = coverExplanation(drawn[text], id);
   }
   const ids = cells.map(({ id }) => id);
   const moved = movedAnchors(name, ids, drawn.join(''));

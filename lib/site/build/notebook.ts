@@ -26,7 +26,7 @@ export interface Cell extends CellFacts {
   hidesSource: boolean;
   /** The cells below it are folded, up to the next heading. */
   foldsSection: boolean;
-  /** It is a lesson's task or puzzle, so the explanation in the next cell is covered. */
+  /** Its explanation is covered. That of a task or a puzzle is in the next cell, and a prediction's is in its own. */
   coversExplanation: boolean;
   /** If it is a lesson's puzzle, this is the name of its level in the game. */
   level?: string;
@@ -90,7 +90,10 @@ export function cellsOf({ cells }: Pick<SavedNotebook, 'cells'>): Cell[] {
     hidesOutput: Boolean(Object(cell.metadata?.jupyter).outputs_hidden),
     hidesSource: Boolean(Object(cell.metadata?.jupyter).source_hidden),
     foldsSection: Boolean(cell.metadata?.['jp-MarkdownHeadingCollapsed']),
-    coversExplanation: types[i] === 'code' && isTaskOrPuzzle(cell),
+    coversExplanation:
+      types[i] === 'code'
+        ? isTaskOrPuzzle(cell)
+        : [cell.metadata?.tags].flat().includes('covers-explanation'),
     level: Object(cell.metadata?.lease_lab).level?.name,
   }));
 }

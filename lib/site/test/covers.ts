@@ -28,6 +28,15 @@ export function testCovers(site: Site): void {
     assert.equal(await page.evaluate(() => document.activeElement?.id), `${TASK}-explanation`);
   });
 
+  test("a prediction's explanation is covered too, and takes the control's focus", async () => {
+    const page = await site.open('notebooks/13-choosing.html');
+    const explanation = explanationOf(page, 'md-predict-seat');
+    assert.ok(await explanation.isHidden());
+    await page.getByText(CONTINUE).first().press('Enter');
+    assert.ok(await explanation.isVisible());
+    assert.equal(await explanation.and(page.locator(':focus')).count(), 1);
+  });
+
   test("a task's pass uncovers its explanation, which stays during edits and after a reload", async () => {
     const page = await withoutTypes(await site.open(`${LESSON}.html`));
     const [task, explanation] = [cellOf(page, TASK), explanationOf(page)];

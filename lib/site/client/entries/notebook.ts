@@ -1,6 +1,7 @@
 // The script of a lesson, an exercise or a solution.
 import { Cell } from '../page/cell';
 import { connectCopyButtons } from '../page/copy';
+import { Cover } from '../page/cover';
 import { showGrade } from '../page/grade';
 import { revealPredictions, revealWhilePrinting } from '../page/reveal';
 import { confirmSaveKey } from '../page/save-key';
@@ -51,4 +52,5 @@ confirmSaveKey();
 connectCopyButtons();
 if (kind !== 'solution') trackReading(notebook);
 revealPredictions(cells, session);
+Cover.connectPredictions();
 revealWhilePrinting(cells);

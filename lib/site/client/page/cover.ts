@@ -1,12 +1,17 @@
 import { EXPLANATION_SUFFIX } from '../course';
-import { find } from '../site';
+import { find, findAll } from '../site';
 
-/** The "Continue" control that covers the explanation of a task or a puzzle. */
+/** The "Continue" control that covers the explanation of a task, a puzzle or a prediction. */
 export class Cover {
   /** Returns the cover below a cell, if the build has put one there. */
   static below({ id }: HTMLElement): Cover | undefined {
     const text = document.getElementById(id + EXPLANATION_SUFFIX);
     return text ? new Cover(text) : undefined;
+  }
+
+  /** Connects the covers of predictions, which belong to a text cell instead of a code cell. */
+  static connectPredictions(): Cover[] {
+    return findAll('.cover > [id^="md-"]').map((text) => new Cover(text));
   }
 
   private readonly fold: HTMLDetailsElement;

@@ -6,7 +6,7 @@ import { callIn, defines, isStub } from './code.mjs';
  * @typedef {{ exercise: string, results: Record<string, string>, code: string[] }} Grade
  * @typedef {{ result: string, code: string[] }} Verdict `code` begins with the cell that displayed the verdict.
  * @typedef {{ data?: Record<string, unknown>, metadata?: { lease_lab?: Partial<Verdict> & { grades?: Grade[] } } }} SavedOutput
- * @typedef {{ id?: string, cell_type: string, source: string | string[], outputs?: SavedOutput[] }} SavedCell
+ * @typedef {{ id?: string, cell_type: string, source: string | string[], metadata?: { tags?: string[] }, outputs?: SavedOutput[] }} SavedCell
  */
 
 /** Release 1.0.0 saved only the words of a verdict. */

@@ -1,4 +1,4 @@
-// Covers a task's explanation until the task passes or the reader asks for it.
+// Covers the explanation of a task or a prediction until the task passes or the reader asks for it.
 import { callIn } from '../common/code.mjs';
 import { forEachLoad } from '../common/notebooks.mjs';
 import { codeOf, isCurrent, joined, nameOf, verdictsIn } from '../common/verdicts.mjs';
@@ -20,12 +20,14 @@ export function coverExplanations({ docRegistry }, { NotebookActions }) {
     const passed = verdictsIn(cells)
       .filter((verdict) => verdict.result === 'passed' && isCurrent(verdict, codeOf(cells)))
       .map(nameOf);
-    for (const { name, uncover } of covers.get(panel) ?? []) if (passed.includes(name)) uncover();
+    for (const { name, uncover } of covers.get(panel) ?? [])
+      if (name && passed.includes(name)) uncover();
   };
   forEachLoad(docRegistry, (panel, { model }) => {
     covers.get(panel)?.forEach(({ uncover }) => uncover());
     const { cells } = model.toJSON();
-    const explanations = cells.flatMap(({ id, cell_type, source }, index) => {
+    const explanations = cells.flatMap(({ id, cell_type, source, metadata }, index) => {
+      if (metadata?.tags?.includes('covers-explanation')) return { uncover: cover(panel, id) };
       if (cell_type !== 'markdown' || !ANSWER_FOLD.test(joined(source))) return [];
       const nearestCheck = callIn(...codeOf(cells.slice(0, index)).reverse());
       return nearestCheck ? { name: nearestCheck.name, uncover: cover(panel, id) } : [];

@@ -48,6 +48,18 @@ for (const [name, outputs, expected] of [
   });
 }
 
+test("a prediction's text is covered only if its cell has the tag, and no pass uncovers it", async (t) => {
+  const lab = new FakeLab(t, coverExplanations);
+  const covered: boolean[] = [];
+  t.mock.method(Object(globalThis).document, 'createElement', () => {
+    const index = covered.push(true) - 1;
+    return { ...element(), remove: () => (covered[index] = false) };
+  });
+  const tagged = { ...markdown('b'), metadata: { tags: ['covers-explanation'] } };
+  await lab.open('a', [markdown('a'), tagged, code('c', 'mine', verdict('passed', 'mine'))]);
+  assert.deepEqual(covered, [true]);
+});
+
 /** Each paragraph that has to be covered has a star. */
 for (const layout of ['p details details p* p* h2 p', 'details p*', 'p h2 details p', 'details']) {
   test(`"Continue" covers the marked parts of ${layout}`, async (t) => {
