@@ -18,6 +18,7 @@ const READMES = [
   'lib',
   'lib/course',
   'lib/course/hub',
+  'lib/course/update',
   'lib/kernel',
   'lib/race',
   'lib/site',
@@ -43,10 +44,12 @@ describe('the lessons and the manuals', needsShipped(), () => {
     });
   }
 
-  test('the heading that `npm run update` points to exists', () => {
-    const source = readFileSync('lib/course/update/update.mjs', 'utf8');
-    const [, manual, anchor] = /(\S+\.md)#([\w-]+)/.exec(source)!;
-    assert.ok(anchorsIn(manual).includes(anchor), `${manual} has no heading for #${anchor}.`);
+  test('the addresses that the present and the released updaters print lead to the upgrade steps', () => {
+    const [steps] = /\S+\.md\b/.exec(readFileSync('lib/course/update/update.mjs', 'utf8'))!;
+    assert.ok(headingsIn(steps).includes('From 0.1.0'), `${steps} has no upgrade steps.`);
+    const manual = 'lib/course/README.md';
+    const [, section] = /^## After an update\n(.*?)^#/ms.exec(markdownOf(manual))!;
+    assert.ok(linksIn(manual, section).some(({ target }) => target === steps));
   });
 
   test('the contents list the core course and then the optional lessons, and mark the short path', () => {

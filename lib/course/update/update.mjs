@@ -33,7 +33,7 @@ const RELOAD =
 const SHARE = 'To give the new library to all users, run `sudo npm run share` as you did before.';
 const RESTART = 'If you started JupyterLab with `npm start`, stop it and run that command again.';
 const AFTER_AN_UPDATE =
-  "An update can't fix code that you copied from the course, such as a lock recipe, so read lib/course/README.md#after-an-update to see what else you may need to do.";
+  "An update can't fix code that you copied from the course, such as a lock recipe, so read lib/course/update/README.md to see what else you may need to do.";
 
 /**
  * Runs `npm run update` with these arguments. Throws an error whose message is meant for the

@@ -6,7 +6,7 @@ import { Directory, notebookOf, textOf } from '../../test/scratch';
 
 const MAIN = 'lib/course/update/main.mjs';
 const UP_TO_DATE = /^The course is up to date\.\n.*\n$/;
-const ADVICE = /^The course is updated\..*\n.* read lib\/course\/README\.md#after-an-update /m;
+const ADVICE = /^The course is updated\..*\n.* read lib\/course\/update\/README\.md /m;
 const EXERCISE = 'exercises/1-a.ipynb';
 const ANSWERS = { first: 'my first', second: 'my second', added: 'my note' };
 
