@@ -131,3 +131,14 @@ test('a grade locates a cell by the heading above it, and keeps its number for p
     [4, 8, undefined],
   );
 });
+
+test('an answer inside a Markdown code fence fails, and its cell and the fence are named', async () => {
+  const fenced = "```ts\nconst myOrdering = 'APABBAB';\n```";
+  const stub = "import { notAttempted } from '../lib'; const refutation = notAttempted();";
+  // The fence is a type error, but the code before it still earns its points.
+  const before = "const scenario1 = { finalBalance: 150, refused: 'nothing' };\n```\nA note.\n```";
+  const said = await judged([fenced, stub, fenced.replace('myOrdering', 'refutation'), before]);
+  assert.match(said[4], /^failed in 1: The 1st code cell.*code fence/);
+  assert.match(said[6], /^failed in 3: The 3rd code cell.*code fence/);
+  assert.match(said[0], /^passed in 4/);
+});

@@ -1,6 +1,7 @@
 import truncate from 'lodash/truncate';
 import upperFirst from 'lodash/upperFirst';
 import { wordsOf } from '../../../kernel/compiler/names';
+import { findCodeFence } from '../../../kernel/compiler/syntax-error';
 import { originOf } from '../../../kernel/notebook/origin';
 import { failed, type Question, type Verdict } from '../../checks/question';
 import { quote } from '../../checks/message';
@@ -9,6 +10,7 @@ import { type Cell, checks, declares, isPlainCheck } from '../cells';
 import { withoutComments } from '../../../kernel/compiler/comments';
 import { enforce, LIMITS } from '../limits';
 import { findLaterChanges } from './later-change';
+import { warnOfOldNode } from './newer-node';
 import type { CellOutcome, Job, Judgement } from './protocol';
 import { supervise, type TimeBudget } from './supervise';
 
@@ -43,7 +45,14 @@ export async function judgeCells(
   // process, from which only passes count, so they can't cost an answer its points.
   const all = withOutcomes(cells, outcomes);
   const mistyped = all.filter(({ hasTypeError }) => hasTypeError);
-  if (mistyped.length === 0) return { verdicts };
+  const withWarning = () => {
+    const hasFailure = Object.values(verdicts).some(({ result }) => result === 'failed');
+    const warning = hasFailure
+      ? warnOfOldNode(all.filter(({ type }) => type === 'code'))
+      : undefined;
+    return { verdicts, ...(warning && { warning }) };
+  };
+  if (mistyped.length === 0) return withWarning();
   const rest = asked.filter(({ id }) => verdicts[id].result !== 'passed');
   const second = await runAndJudge({ ...job, ignoresTypes: true }, cells, rest, budget).catch(
     (error: Error) => error,
@@ -59,7 +68,7 @@ export async function judgeCells(
     const note = `Your answer behaves correctly, so it earns its points. However, the grader, whose types can be stricter than your editor's, found a type error. ${describeRootCause(cell, all)} ${verdict.note ?? ''}`;
     verdicts[id] = { ...verdict, note: note.trim() };
   }
-  return { verdicts };
+  return withWarning();
 }
 
 async function runAndJudge(
@@ -130,7 +139,7 @@ export function explain(
   outcomes: CellOutcome[],
 ): Explained {
   const all = withOutcomes(cells, outcomes);
-  const declaring = all.filter((cell) => cell.declared?.includes(answer) ?? declares(cell, answer));
+  const declaring = all.filter((cell) => isMeantToDeclare(cell, answer));
   const definitions = declaring.filter(({ type }) => type === 'code');
   const last = definitions.at(-1);
   const lastThatRan = originOf(answer, definitions);
@@ -206,6 +215,13 @@ function withOutcomes(cells: Cell[], outcomes: CellOutcome[]): RunCell[] {
   }));
 }
 
+/** The parser finds no names in a cell with a syntax error, or inside a Markdown code fence. */
+function isMeantToDeclare(cell: RunCell, name: string): boolean {
+  if (cell.declared?.includes(name)) return true;
+  const isUnparsed = !cell.declared || (cell.error !== undefined && !!findCodeFence(cell.source));
+  return isUnparsed && declares(cell, name);
+}
+
 function describeLaterChanges(answer: string, all: RunCell[], { number }: RunCell): string[] {
   const changes = findLaterChanges(answer, all.slice(0, number), all.slice(number));
   if (changes.length === 0) return [];
@@ -246,7 +262,7 @@ function cellThatShouldDefine(error: string, cells: RunCell[]): RunCell | undefi
   if (!name) return undefined;
   const failures = cells.filter((cell) => cell.error);
   return (
-    failures.findLast((cell) => cell.declared?.includes(name) ?? declares(cell, name)) ??
+    failures.findLast((cell) => isMeantToDeclare(cell, name)) ??
     // Otherwise, the cause may be an import that has a syntax error or that misspells this name.
     failures.find(
       ({ source, error: own }) =>
