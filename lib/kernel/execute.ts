@@ -226,7 +226,7 @@ export class Executor {
   #explainMissingCheck(cell: CellRequest): void {
     const { cellId = '', source } = cell;
     const notice = describeMissingCheck(cellId, source, () => this.#notebookOf(cell)?.code);
-    if (notice) this.#showNotice(cell.notebook ? notice : `${notice} ${SAVE_IF_MOVED}`);
+    if (notice) this.#showNotice(cell.notebook ? notice : `${notice}\n\n${SAVE_IF_MOVED}`);
   }
 
   #explainHiddenCheck(source: string): void {

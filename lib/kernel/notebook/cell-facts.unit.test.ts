@@ -1,7 +1,7 @@
 // Covers what the kernel concludes from the text of cells, without running them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { factsOf } from './cell-facts';
+import { factsOf, namesAbove } from './cell-facts';
 import { graphOf } from './cell-graph';
 import { compileCell, completenessOf } from '../compiler/compile';
 import { importOf, wordsOf } from '../compiler/names';
@@ -99,4 +99,11 @@ test('a console waits for another line only if that could complete the text', ()
 
 test('`accessor` is refused with its line', () => {
   assert.throws(() => compileCell('class A {\naccessor b = 1 }'), /line 2: Node can't run/);
+});
+
+test('only the cells above a cell count as above it, and all do for an unknown cell', () => {
+  const code = new Map(['a', 'b', 'c', 'd'].map((name) => [name, `const ${name} = 1;`]));
+  assert.deepEqual(namesAbove('a', code), []);
+  assert.deepEqual(namesAbove('c', code), ['a', 'b']);
+  assert.deepEqual(namesAbove(undefined, code), ['a', 'b', 'c', 'd']);
 });

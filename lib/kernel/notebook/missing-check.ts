@@ -1,17 +1,16 @@
 // Recognises the edits after which a check gives no verdict.
+import partition from 'lodash/partition';
 import { withoutComments } from '../compiler/comments';
 import { wordsOf } from '../compiler/names';
 import checkLines from './check-lines.json';
 
-/** By a cell's id, the line that calls its check, followed by the imports that the cell needs. */
+/** By a cell's id, the line that calls its check, followed by the imports and definitions that the course provides there. */
 const CHECKS: Record<string, string[]> = checkLines;
-const DEFINITION = /\bimport\s[^'"]*|^(?:async )?(?:const|let|function|type|interface) \w+/gm;
+const DEFINITION =
+  /\bimport\s[^'"]*|^(?:export )?(?:async )?(?:const|let|function|type|interface) \w+/gm;
 
 const UNCOMMENT_PUZZLE =
   "Your design isn't checked, because the call to `findTheRace` is commented out. Uncomment that call, and run the cell again.";
-
-const CLEAR_CELL =
-  "If you typed an answer here, move it to the answer's own cell, and delete anything else here. ";
 
 export const SAVE_IF_MOVED =
   'If another cell already calls the check, ignore this notice, and save the notebook.';
@@ -21,6 +20,7 @@ export const RENAME_CHECK =
 
 /**
  * Says how to restore a cell's check, if the check is missing or commented out and no other cell calls it.
+ * The advice is Markdown, and may end with a code block.
  *
  * @param readNotebook returns the code of all cells by their ids, which may lack the latest edits
  */
@@ -31,7 +31,7 @@ export function describeMissingCheck(
 ): string | undefined {
   const code = withoutComments(source);
   if (source.includes('findTheRace(') && !code.includes('findTheRace(')) return UNCOMMENT_PUZZLE;
-  const [call, ...imports] =
+  const [call, ...provided] =
     CHECKS[cellId] ?? Object.values(CHECKS).find(([each]) => source.includes(each)) ?? [];
   if (!call || hasCall(code, call)) return undefined;
 
@@ -43,13 +43,27 @@ export function describeMissingCheck(
 
   // An exercise imports `check` in its first cell, whereas a task has its own imports.
   const scope = checksQuestion(call) ? all : code;
+  const [imports, definitions] = partition(provided, (each) => each.startsWith('import '));
+  const ending = [call];
   const isMissing = (name: string): boolean =>
-    wordsOf(`${code} ${call}`).has(name) && !defines(scope, name);
+    wordsOf([code, ...ending].map(withoutComments).join('\n')).has(name) && !defines(scope, name);
+  // A definition may use the definitions above it, so the last one is considered first.
+  for (const each of definitions.reverse()) if (isMissing(each.split(' ')[1])) ending.unshift(each);
   const missing = imports.flatMap((line) => narrowImport(line, isMissing) ?? []).join(' ');
   const addImports = missing && `\`${missing}\` as its first line, and `;
+  const addEnding =
+    ending.length > 1
+      ? `this code at its end:\n\n\`\`\`ts\n${ending.join('\n\n')}\n\`\`\``
+      : `\`${call}\` as its last line.`;
   // A second definition that stayed in a question's check would override the answer above it.
-  const clear = checksQuestion(call) && cellId in CHECKS && code.trim() ? CLEAR_CELL : '';
-  return `Your answer isn't checked, because this cell's check is missing or commented out. ${clear}Run this cell again with ${addImports}\`${call}\` as its last line.`;
+  const clear = checksQuestion(call) && cellId in CHECKS && code.trim() ? adviceToClear(call) : '';
+  return `Your answer isn't checked, because this cell's check is missing or commented out. ${clear}Run this cell again with ${addImports}${addEnding}`;
+}
+
+/** The answer's own cell may also define types that the answer needs, so they have to stay. */
+function adviceToClear(call: string): string {
+  const [answer] = /\w+(?=\)$)/.exec(call)!;
+  return `If you typed an answer here, move it to the answer's own cell, where it replaces only the definition of \`${answer}\`. Delete anything else here. `;
 }
 
 /** Returns an import with only the wanted names, because importing a name twice is an error. */

@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { directoryWith } from '../../grade/runner/test/fixtures';
+import { manifest } from '../../manifest';
+import { answersOf, declarationsIn } from '../../test/lessons/answers';
 import { cellsOf, readNotebook } from '../../test/lessons/cells';
 import { needsShipped, NOTEBOOKS } from '../../test/shipped';
 import { newKernel, TYPE_ERROR } from '../test/in-process';
+import { describeMissingCheck } from './missing-check';
 
 const IMPORT = "import { check } from '../lib';";
-const codeIn = (notice: string) => [...notice.matchAll(/`(.*?)`/g)].map(([, code]) => code);
+const codeIn = (notice: string) => notice.match(/(?:import |await check)[^`\n]*/g) ?? [];
 
 async function noticesOf(
   cellId: string,
@@ -45,7 +48,10 @@ test(
 test("text over a question's check has to leave that cell, even if it doesn't compile", async () => {
   const id = 'ts-check-1-5-myordering';
   for (const typed of ["const myOrdering = 'AABB';", 'the balance is 150']) {
-    assert.match(await noticesOf(id, { [id]: typed }), /move it to.*check\('1.5', myOrdering\)/);
+    assert.match(
+      await noticesOf(id, { [id]: typed }),
+      /move it to.*only the definition of `myOrdering`.*check\('1.5', myOrdering\)/,
+    );
   }
 });
 
@@ -54,6 +60,46 @@ test('the notice imports only the names that the cell uses and lacks', async () 
   const source = `import type { RedlockNode } from '../lib';\nfunction wait(node: RedlockNode) {}`;
   const [imports] = codeIn(await noticesOf(id, { [id]: source }));
   assert.equal(imports, "import { checkVotes } from '../lib';");
+});
+
+test(
+  "a pasted function's notice has the cell's other definitions, as shipped",
+  needsShipped(),
+  () => {
+    for (const { id, stub } of manifest.flatMap(answersOf)) {
+      if (!/^await check/m.test(stub)) continue;
+      const all = declarationsIn(stub);
+      const own = all.find(({ text }) => /^(async )?function /.test(text)) ?? all.at(-1)!;
+      const others = all.filter((each) => each !== own);
+      const notice = describeMissingCheck(id, `${own.text}\n[${others.map(({ name }) => name)}]`)!;
+      for (const { name, text } of others)
+        assert.ok(notice.includes(text), `check-lines.json needs ${name} in ${id}.`);
+    }
+  },
+);
+
+test('the notice repeats only the definitions that the cell needs and lacks', () => {
+  const namesFor = (source: string) =>
+    describeMissingCheck('ts-challenge-lease-lock', source)!.match(/(?<=^(type|interface) )\w+/gm);
+  const answer = 'const leaseLock = { acquire(store: LockStore) {} };';
+  assert.deepEqual(namesFor(answer), ['LockRecord', 'LockStore']);
+  assert.deepEqual(namesFor(`export type LockRecord = {};\n${answer}`), ['LockStore']);
+  assert.equal(namesFor(`interface LockStore {}\n${answer}`), null);
+  assert.equal(namesFor('const leaseLock = {}; // LockStore'), null);
+});
+
+test('a check is recognised with other spaces and quotation marks', () => {
+  for (const call of [
+    'check("1.5", myOrdering)',
+    'check(`1.5`, a)',
+    "check (\n  '1.5',\n  a,\n)",
+  ]) {
+    assert.equal(describeMissingCheck('ts-check-1-5-myordering', `await ${call}`), undefined, call);
+  }
+  assert.match(
+    describeMissingCheck('ts-check-1-5-myordering', 'await check("1.6", a)')!,
+    /missing/,
+  );
 });
 
 test("a commented-out check is noticed in a puzzle, and in a learner's own cell", async () => {

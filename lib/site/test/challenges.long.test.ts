@@ -21,6 +21,21 @@ describe('challenges on the pages', needsBrowser, () => {
     assert.match(await page.locator('.points b').innerText(), /2 of 10 points/);
   });
 
+  test('the notice about a pasted function shows the code that leads to a verdict', async () => {
+    const cell = cellOf(
+      await site.open('exercises/2-a-conditional-write.html'),
+      'ts-challenge-fenced-job',
+    );
+    const [pasted] = /^async function withdraw.*^}/ms.exec(challengeOf(2).model)!;
+    await type(cell, pasted);
+    await run(cell);
+    const first = await cell.locator('.result code').innerText();
+    const end = await cell.locator('.result pre').innerText();
+    await type(cell, [first, pasted, end].join('\n'));
+    await run(cell);
+    assert.match(await cell.innerText(), /✓ Right/);
+  });
+
   for (const [number, name, id, right, wrong] of [
     [1, EXERCISE_1, 'ts-challenge-predictions', '150', '110'],
     [2, '2-a-conditional-write.html', 'ts-challenge-fenced-job', 'wait(1_000)', 'wait(10)'],

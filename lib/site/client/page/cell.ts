@@ -109,8 +109,11 @@ export class Cell {
   /** Shows an outcome below the advice to restore the cell's check, and returns false if no check is missing. */
   showIfUnchecked(outcome: Outcome): boolean {
     const advice = describeMissingCheck(this.section.id, this.source);
-    if (advice) this.show({ ...outcome, html: drawProse(`? ${advice}`) + outcome.html });
-    return Boolean(advice);
+    if (!advice) return false;
+    const [text, code] = advice.split(/\s*```(?:ts\n)?/);
+    const listing = code ? element('pre', {}, code).outerHTML : '';
+    this.show({ ...outcome, html: drawProse(`? ${text}`) + listing + outcome.html });
+    return true;
   }
 
   warnOfLateOutput(): void {

@@ -1,0 +1,37 @@
+// Our own answers to every task, question and challenge, from which the tests derive common slips.
+import { parseSync } from 'oxc-parser';
+import { declaredNames } from '../../kernel/compiler/names';
+import type { ManifestEntry } from '../../manifest';
+import { cellsOf, readNotebook, tasksOf } from './cells';
+
+export interface Answer {
+  /** The id of the cell in which the learner answers. */
+  id: string;
+  stub: string;
+  solved: string;
+}
+
+/** Returns the code of a lesson or an exercise as the learner gets it, by the cells' ids. */
+export function codeOf({ file }: ManifestEntry): Record<string, string> {
+  const code = cellsOf(readNotebook(file)).filter(({ isCode }) => isCode);
+  return Object.fromEntries(code.map(({ id, source }) => [id, source]));
+}
+
+/** Returns our answers to a lesson or an exercise. */
+export function answersOf(entry: ManifestEntry): Answer[] {
+  if (!entry.solution) return tasksOf(entry.file);
+  const stubs = codeOf(entry);
+  return cellsOf(readNotebook(entry.solution))
+    .filter(({ id }) => stubs[id]?.includes('notAttempted('))
+    .map(({ id, source }) => ({ id, stub: stubs[id], solved: source }));
+}
+
+/** Returns a cell's top-level declarations, apart from its imports. */
+export function declarationsIn(source: string): { name: string; text: string }[] {
+  return parseSync('cell.ts', source, { sourceType: 'module' }).program.body.flatMap((statement) =>
+    declaredNames(statement).map(({ name }) => ({
+      name,
+      text: source.slice(statement.start, statement.end),
+    })),
+  );
+}
