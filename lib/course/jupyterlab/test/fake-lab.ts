@@ -60,6 +60,7 @@ export class FakeLab {
     docRegistry: { addWidgetExtension: (_: string, each: object) => this.extensions.push(each) },
     commands: {
       keyBindings: [],
+      commandExecuted: new Signal(),
       isToggled: (id: string) => id === 'docmanager:toggle-autosave' && this.autosaves,
       execute: async (id: string, args?: object) => this.executed.push([id, args]),
     },

@@ -129,6 +129,33 @@ for (const [name, top, heights, type, scroll] of RESULTS) {
   });
 }
 
+for (const [name, source, top, optionsHeight, resultTop, scroll] of [
+  ['a visible prediction', '**Right.**', 100, 200, undefined, 0],
+  ['a prediction that ends below the screen', '**Right.**', 500, 200, undefined, 150],
+  ['a prediction whose options just fit', '**Right.**', 500, 580, undefined, 500],
+  ['a prediction that is taller than the screen', '**Right.**', 500, 700, undefined, 0],
+  ["a task's folded answer", 'Show our answer', 500, 200, undefined, 0],
+  ['a prediction that fits below a result', '**Right.**', 500, 200, 400, 150],
+  ["a prediction that doesn't fit below a result", '**Right.**', 500, 550, 400, 0],
+] as const) {
+  test(`Shift+Enter onto ${name} moves the notebook by ${scroll} pixels`, async (t) => {
+    const { lab, panel, view, box } = await open(t, 'a');
+    const node = {
+      ...box(top, optionsHeight + 50),
+      querySelectorAll: () => [box(top, optionsHeight)],
+    };
+    panel.cell('a').node = node;
+    panel.type('a', source);
+    if (resultTop) {
+      const cell = { node: { querySelectorAll: () => [box(resultTop, 100)] } };
+      lab.packages.NotebookActions.executionScheduled.emit({ notebook: { parent: panel }, cell });
+    }
+    lab.app.commands.commandExecuted.emit({ id: 'notebook:run-cell-and-select-next' });
+    await lab.pass(500);
+    assert.equal(view.scrollTop, scroll);
+  });
+}
+
 test('a reload selects the same cell, and keeps the cursor within its shorter text', async (t) => {
   const panel = await new FakeLab(t, keepCursorOnReload).open('a', [code('mine')]);
   const getCursorPosition = () => ({ line: 5, column: 9 });
