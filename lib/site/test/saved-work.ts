@@ -43,6 +43,16 @@ export function testSavedWork(site: Site): void {
       assert.ok(await savedNotice(page).isVisible());
       assert.ok(await page.evaluate('isHandled'));
     }
+    // The last key is Dvorak's O, which is where QWERTY has its S.
+    for (const [key, keyCode, isSave] of [
+      ['ы', 83, true],
+      ['σ', 83, true],
+      ['ф', 65, false],
+      ['o', 83, false],
+    ] as const) {
+      await page.locator(':focus').dispatchEvent('keydown', { key, keyCode, ctrlKey: true });
+      assert.equal(await savedNotice(page).count(), Number(isSave), key);
+    }
   });
 
   const STORAGES = {

@@ -1,3 +1,4 @@
+import { lettersOf } from '../game/letters';
 import { element } from '../site';
 import { store } from '../work/browser-store';
 import { DRAFTS } from '../work/drafts';
@@ -10,7 +11,8 @@ export function confirmSaveKey(): void {
   document.body.append(status);
   addEventListener('pointerdown', () => status.replaceChildren());
   addEventListener('keydown', (event) => {
-    const isSave = (event.ctrlKey || event.metaKey) && !event.shiftKey && /^s$/i.test(event.key);
+    const isSave =
+      (event.ctrlKey || event.metaKey) && !event.shiftKey && lettersOf(event).includes('s');
     status.replaceChildren();
     if (!isSave || !(event.target as Element).closest('.sheet')) return;
     event.preventDefault();
