@@ -1,4 +1,5 @@
 import chunk from 'lodash/chunk';
+import { withoutComments } from '../../kernel/compiler/comments';
 import type { ImporterTest } from '../../real/importer';
 import { FREEZE_POINTS, type FreezePoint } from '../../real/importer/import-file';
 import { openImporterTest } from '../../real/importer/importer-test';
@@ -71,7 +72,7 @@ async function tryImporters(postgres: Database, faultTest: FaultTest): Promise<V
         return failed(`Your test failed on a correct importer. ${missingAwait(ignoredCall)}`);
       }
       if (isCorrect(name) && error) return falseAlarm(name, error);
-      if (!isCorrect(name) && !error) return missedBug(name, results[i]);
+      if (!isCorrect(name) && !error) return missedBug(name, results[i], faultTest);
     }
   }
   const bugs = Object.values(BROKEN_IMPORTERS).map(({ bug }) => ({ 'broken importer': bug }));
@@ -101,13 +102,19 @@ function falseAlarm(name: CorrectName, error: string): Verdict {
   );
 }
 
-function missedBug(name: BrokenName, { returned, freezeAt, ignoredCall }: TestResult): Verdict {
+function missedBug(
+  name: BrokenName,
+  { returned, freezeAt, ignoredCall }: TestResult,
+  faultTest: FaultTest,
+): Verdict {
   const { bug, remedy, remedyIfFrozenElsewhere = remedy } = BROKEN_IMPORTERS[name];
   const sentences = [
     'A broken importer got through: your test should have failed on it, but it passed.',
     `This importer, ${quote(`"${name}"`)}, **${bug}**.`,
     typeof returned === 'boolean' &&
       `Your test returned \`${returned}\`, but a test fails only by throwing an error, so use \`assert\` instead of returning a result.`,
+    /\bconsole\.assert\(/.test(withoutComments(String(faultTest))) &&
+      'Your test calls `console.assert`, which only prints a message and never throws an error, so use `assert` instead.',
     `To catch this bug, your test has to ${freezeAt === 'before-write' ? remedy : remedyIfFrozenElsewhere}.`,
     ignoredCall && missingAwait(ignoredCall),
   ];

@@ -39,6 +39,16 @@ test('a test that returns a boolean is told to use assertions', async () => {
   assert.match(message, /returned `false`.*`assert`/);
 });
 
+test('a test that uses console.assert is told that it never throws', async () => {
+  const testWith = (line: string) => `async function faultTest() {\n${line}\n}`;
+  const { message } = await judged(question, testWith('console.assert(true);'));
+  assert.match(message, /^A broken importer got through.*`console.assert`.*never throws/);
+  assert.doesNotMatch(
+    (await judged(question, testWith('// console.assert(true);'))).message,
+    /console/,
+  );
+});
+
 test('a test that compares too few columns is told what to add', async () => {
   const { message } = await judged(question, modelWith('SELECT *', 'SELECT file, prices'));
   assert.match(message, /^A broken importer got through.*releases the next pod's lock/);
