@@ -166,3 +166,47 @@ for (const signal of ['SIGTERM', 'SIGKILL'] as const) {
     },
   );
 }
+
+test('every format warns of an answer that needs a newer Node, exactly if it loses its points', (t) => {
+  const answers = {
+    a: "new Map().getOrInsert(1, 'AAAPBBBBA')",
+    b: "new Set(['AAAPBBBBA']).values().find(Boolean)",
+    c: "Promise.withResolvers() && 'AAAPBBBBA'",
+  };
+  for (const [name, answer] of Object.entries(answers)) {
+    const directory = directoryWith(t, { 'a.ipynb': exercise1(`const refutation = ${answer};`) });
+    const [{ questions, warning = '' }] = runGrade(directory, ['--json', 'a.ipynb']).rows();
+    const hasFailed = questions[6].result === 'failed';
+    assert.equal(warning.includes(`grader's Node ${process.versions.node}`), hasFailed, name);
+    if (name !== 'a') continue;
+    for (const format of [[], ['--csv'], ['--gradebook'], ['--gradescope']]) {
+      const { stdout, stderr } = runGrade(directory, [...format, 'a.ipynb']);
+      for (const text of format.length > 0 ? [stdout, stderr] : [stdout]) {
+        assert.equal(text.includes("grader's Node"), hasFailed, `${format}`);
+      }
+    }
+  }
+  const unused = directoryWith(t, { 'a.ipynb': exercise1(`const other = ${answers.a};`) });
+  assert.equal(runGrade(unused, ['--json', 'a.ipynb']).rows()[0].warning, undefined);
+});
+
+test("a learner's own grade names a copy with further answers, but a teacher's doesn't", (t) => {
+  const { course, command } = courseWith(t, {
+    [EXERCISES[0].file]: exercise1(),
+    'exercises/ann.ipynb': exercise1("const refutation = 'AAAPBBBBA';"),
+  });
+  for (const [args, count] of [
+    [[], 1],
+    [['1'], 1],
+    [['exercises'], 0],
+  ] as const) {
+    for (const directory of [course, path.join(course, 'exercises')].slice(0, count + 1)) {
+      const { stderr } = runGrade(directory, [...args], { command });
+      assert.equal(
+        stderr.split('ann.ipynb has further answers (to 1.7)').length - 1,
+        count,
+        stderr,
+      );
+    }
+  }
+});

@@ -11,6 +11,7 @@ import {
   type LeftOut,
   type Place,
 } from '../../grade/runner/find/find-submissions';
+import { copyWarnings } from '../../grade/runner/find/saved-copies';
 import { exerciseFile, SAVE_FIRST } from '../../grade/runner/grade';
 import { defaultJobs, gradeClass, type Row } from '../../grade/runner/run/grade-class';
 import { describeGradebook, gradebookCsv } from '../../grade/runner/export/gradebook';
@@ -174,6 +175,7 @@ async function writeRows(
     .map(({ id }) => id);
   const missed = new MostMissed();
   const outcomes: Outcome[] = [];
+  const ownWarnings: string[] = [];
 
   if (format === 'csv') process.stdout.write(csvHeader(ids));
   await gradeWithProgress(found, jobs, (row) => {
@@ -182,12 +184,18 @@ async function writeRows(
     if (!('error' in row)) missed.add(row);
     print(row, format, ids);
     if (format !== 'text') warnAboutGrade(row, found);
+    if (isOwnWork && !('error' in row)) {
+      const course = findWorkingCopy();
+      ownWarnings.push(
+        ...copyWarnings(course, path.relative(course, fromCaller(row.notebook)), row),
+      );
+    }
   });
 
   listWarnings({ found, leftOut: leftOut.filter((each) => !(isOwnWork && isHidden(each))) });
   if (isOwnWork) {
     // Only the learner's own clone is examined, because git would obey a submitted clone's settings.
-    const warnings = lineMergeWarnings(findWorkingCopy());
+    const warnings = [...lineMergeWarnings(findWorkingCopy()), ...ownWarnings.map(printableLine)];
     if (warnings.length > 0) console.error(`\nWarning: ${warnings.join('\n')}`);
     console.error(`\n${SAVE_FIRST}`);
   } else if (found.length > 1) {

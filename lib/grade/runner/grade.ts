@@ -27,13 +27,19 @@ const MAX_ATTEMPTS = 3;
 export async function grade(exercise: string): Promise<Shown> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   // These modules are loaded here, because lessons don't need them.
-  const [{ gradeUnlessAborted }, { report, savedFileNotice }, { gradesOf }, { lineMergeWarnings }] =
-    await Promise.all([
-      import('./run/notebook'),
-      import('./export/report'),
-      import('./export/record'),
-      import('../../course/update/line-merges.mjs'),
-    ]);
+  const [
+    { gradeUnlessAborted },
+    { report, savedFileNotice },
+    { gradesOf },
+    { copyWarnings },
+    { lineMergeWarnings },
+  ] = await Promise.all([
+    import('./run/notebook'),
+    import('./export/report'),
+    import('./export/record'),
+    import('./find/saved-copies'),
+    import('../../course/update/line-merges.mjs'),
+  ]);
   const name = exerciseFile(String(exercise));
   const workingCopy = findWorkingCopy();
   const file = path.join(workingCopy, name);
@@ -54,6 +60,7 @@ export async function grade(exercise: string): Promise<Shown> {
       throw new Error([`${name} can't be graded: ${earned.message}`, ...warnings].join('\n'));
     }
     if (earned.warning) warnings.unshift(`${earned.warning}.`);
+    warnings.push(...copyWarnings(workingCopy, name, earned));
     const notice = savedFileNotice({ savedAt, gradedAt: new Date(), hasChanged });
     const shown = stack(
       report(name, earned),

@@ -43,6 +43,13 @@ const PLATFORMS = {
   anonymousCanvas:
     /^(?<owner>(?:LATE_)?(?<name>anon_[A-Za-z\d]+)_)(?:\d+_(?<file>.*)|(?:text|link)\.html$)/,
   /**
+   * `doe_jane123_question_88_456_a.ipynb`, from a quiz. The user's id, 123, follows the name without a
+   * separator, and a name can end in digits too, so the id is unknown. The name never has two numbers
+   * between underscores, unlike an assignment's upload that the student has named after a question.
+   */
+  canvasQuiz:
+    /^(?<owner>(?<name>(?:(?!_\d+_\d+_)[a-z\d_-])*?\d)_question_)[1-9]\d+_[1-9]\d{2,}_(?<file>.+)/,
+  /**
    * `doejane_LATE_123_456_a.ipynb`, in which 123 is the user's id and 456 is the file's. The pattern
    * requires several digits and an extension, so that it matches neither `exercise_1_2_ann.ipynb` nor a
    * folder such as `cs_101_2026_autumn`.

@@ -251,3 +251,49 @@ test("nbgitpuller's backup of the course belongs to the same student", async (t)
   assert.deepEqual(await students('home'), ['ann: 1212']);
   assert.deepEqual(await students(...copies), ['ann: 1212']);
 });
+
+for (const [platform, prefixOf] of Object.entries<(name: string, id: number) => string>({
+  Canvas: (name, id) => `${name}_${id}_7${id}_`,
+  'a Canvas quiz': (name, id) => `${name}${id}_question_88001_7${id}_`,
+  Moodle: (name, id) => `${name}_${id}_assignsubmission_file_`,
+  Blackboard: (name) => `Exercise 1_${name}_attempt_2026-10-01-12-00-00_`,
+  Brightspace: (name, id) => `${id}-67890 - ${name} - Oct 1, 2026 1000 AM - `,
+})) {
+  test(`in ${platform}, everybody who has handed in any file has a row`, async (t) => {
+    const uploads = [
+      'a.ipynb',
+      'a.kept-2026-10-01.ipynb',
+      'a.csv',
+      'a.xlsx',
+      'a.log',
+      'a.ts',
+      'README.md',
+      'a',
+    ];
+    const names = uploads.map((file, i) => prefixOf('abcdefgh'[i], 5101 + i) + file);
+    const others = [`._${names[0]}`, 'grades.csv', 'index.html', 'a.kept-2026-10-01.ipynb'];
+    const files = Object.fromEntries([...names, ...others].map((name) => [`in/${name}`, one]));
+    const rows = await classWith(t, { ...files, [`in/${names.at(-1)}`]: '' })('in');
+    assert.equal(rows.map((row) => row[0]).join(''), 'abcdefgh');
+  });
+}
+
+test("a Canvas quiz's uploads are joined by the student, whose id isn't guessed", async (t) => {
+  const students = classWith(t, {
+    'in/reed_ann5101_question_88001_70101_exercise.ipynb': one,
+    'in/reed_ann5101_question_88002_70102_question_12_345_b.ipynb': two,
+    'in/reed_ann5102_question_88001_70103_exercise.ipynb': one,
+    'in/lee-park_bo25103_question_88001_70104_exercise.ipynb': one,
+    // Canvas drops every character of a name that isn't ASCII.
+    'in/_5104_question_88001_70105_exercise.ipynb': one,
+    'in/doejane_5105_70106_part1_question_12_345_a.ipynb': one,
+  });
+  const expected = [
+    '_5104: 1',
+    'doejane 5105: 1',
+    'lee-park_bo25103: 1',
+    'reed_ann5101: 12',
+    'reed_ann5102: 1',
+  ];
+  assert.deepEqual(await students('in'), expected);
+});

@@ -159,7 +159,7 @@ function legacyAdvice(label: string): string {
  * Returns whether a notebook is one of the course's solutions, as opposed to an exercise with
  * pasted cells.
  */
-function isSolution(notebook: Notebook): boolean {
+export function isSolution(notebook: Notebook): boolean {
   return hasSolutionCells(notebook) && /^# Solution \d+ · /.test(sourceOf(notebook.cells[0]));
 }
 

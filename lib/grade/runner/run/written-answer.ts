@@ -15,8 +15,9 @@ export interface WrittenAnswer {
 /** Returns the written answers of these exercises, including those that are still unanswered. */
 export function writtenAnswersIn(cells: Cell[], exercises: ManifestEntry[]): WrittenAnswer[] {
   if (!exercises.some(({ number }) => number === '2')) return [];
-  const text = answerCells(cells)
-    .map(({ source }) => source.replace(PLACEHOLDER, '').trim())
+  const belowQuestion = cells.find(isQuestion)?.source.split(QUESTION_END)[1] ?? '';
+  const text = [belowQuestion, ...answerCells(cells).map(({ source }) => source)]
+    .map((source) => source.replace(PLACEHOLDER, '').trim())
     .filter((source) => source !== '')
     .join('\n\n');
   return [{ id: '2.3', text: truncate(text, { length: MAX_LENGTH, omission: '…' }) || null }];
@@ -25,6 +26,8 @@ export function writtenAnswersIn(cells: Cell[], exercises: ManifestEntry[]): Wri
 /** A cell may contain a pasted image or log, which would flood the report. */
 const MAX_LENGTH = 5_000;
 const ANSWER_ID = 'md-answer';
+/** The question's last words in each release. Anything after them is the student's. */
+const QUESTION_END = /(?:by double-clicking it|double-click it first|next cell to write them)\./;
 const PLACEHOLDER = /\*Your two sentences go here\.\*|Your two sentences go here\.?/g;
 
 /**

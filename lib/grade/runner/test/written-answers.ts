@@ -19,6 +19,11 @@ const EDITS: [string, (cells: NotebookCell[], at: number) => unknown, string | n
   ['replaced', (cells, at) => (cells[at].source = ['One.\n', 'Two.']), 'One.\nTwo.'],
   ['appended', (cells, at) => (cells[at].source += '\n\nMine.'), 'Mine.'],
   [
+    'typed below the question',
+    (cells, at) => (cells[at - 1].source = `${sourceOf(cells[at - 1])}\n\nMine.`),
+    'Mine.',
+  ],
+  [
     'added below',
     (cells, at) => cells.splice(at + 1, 0, markdown('## 2.3\nMine.')),
     '## 2.3\nMine.',
