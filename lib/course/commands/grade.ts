@@ -184,12 +184,9 @@ async function writeRows(
     if (!('error' in row)) missed.add(row);
     print(row, format, ids);
     if (format !== 'text') warnAboutGrade(row, found);
-    if (isOwnWork && !('error' in row)) {
-      const course = findWorkingCopy();
-      ownWarnings.push(
-        ...copyWarnings(course, path.relative(course, fromCaller(row.notebook)), row),
-      );
-    }
+    if (!isOwnWork || 'error' in row) return;
+    const file = path.relative(findWorkingCopy(), fromCaller(row.notebook));
+    ownWarnings.push(...copyWarnings(findWorkingCopy(), file, row));
   });
 
   listWarnings({ found, leftOut: leftOut.filter((each) => !(isOwnWork && isHidden(each))) });

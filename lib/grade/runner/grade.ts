@@ -27,19 +27,14 @@ const MAX_ATTEMPTS = 3;
 export async function grade(exercise: string): Promise<Shown> {
   const stop: AbortSignal | undefined = Reflect.get(globalThis, Symbol.for('Jupyter.stopSignal'));
   // These modules are loaded here, because lessons don't need them.
-  const [
-    { gradeUnlessAborted },
-    { report, savedFileNotice },
-    { gradesOf },
-    { copyWarnings },
-    { lineMergeWarnings },
-  ] = await Promise.all([
-    import('./run/notebook'),
-    import('./export/report'),
-    import('./export/record'),
-    import('./find/saved-copies'),
-    import('../../course/update/line-merges.mjs'),
-  ]);
+  const [{ gradeUnlessAborted }, { report, savedFileNotice }, { gradesOf }, { lineMergeWarnings }] =
+    await Promise.all([
+      import('./run/notebook'),
+      import('./export/report'),
+      import('./export/record'),
+      import('../../course/update/line-merges.mjs'),
+    ]);
+  const { copyWarnings } = await import('./find/saved-copies');
   const name = exerciseFile(String(exercise));
   const workingCopy = findWorkingCopy();
   const file = path.join(workingCopy, name);

@@ -75,23 +75,18 @@ for (const line of [...PROMISE_AS_VALUE, ...OTHER_CAUSE]) {
   });
 }
 
-test('a Markdown code fence is the only error, at its own line', async () => {
+test('a Markdown code fence is named, whether it causes a type error or a syntax error', async () => {
   for (const code of ['class A {}', 'const sql = `SELECT 1`;']) {
     for (const end of ['\n```', '']) {
       const source = `// My answer:\n\`\`\`ts\n${code}${end}`;
-      for (const [error, ...others] of await errorsIn(source)) {
-        assert.deepEqual([error.line, others], [2, []]);
-        assert.match(error.message, /code fence/);
-      }
-      const [{ from, to }] = pages.problems({ sources: [source], index: 0 });
-      assert.equal(source.slice(from, to + 2), '```ts');
+      for (const [{ message }] of await errorsIn(source)) assert.match(message, /code fence/);
     }
   }
-  assert.throws(() => compileCell('\n```ts\nconst sql = `SELECT 1`;\n```'), /line 2: .*code fence/);
+  assert.throws(() => compileCell('```ts\nconst sql = `SELECT 1`;\n```'), /code fence/);
 });
 
 test("backticks in a comment or a string don't hide another error", async () => {
   const source = "/*\n```ts\n*/\nconst fence = '```';\nconst n: number = fence;";
   for (const [{ message }] of await errorsIn(source)) assert.match(message, /not assignable/);
-  assert.throws(() => compileCell(`${source} )`), /line 5: /);
+  assert.throws(() => compileCell(`${source} )`), /line 5: (?!.*fence)/);
 });

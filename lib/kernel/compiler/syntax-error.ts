@@ -12,28 +12,19 @@ export class CellSyntaxError extends SyntaxError {
    */
   constructor(parserMessage: string, source: string, offset: number, prefix = '') {
     const before = source.slice(0, offset).split('\n');
-    const fence = findCodeFence(source);
-    const { line, column } = fence ?? { line: before.length, column: before.at(-1)!.length + 1 };
-    const advice = fence
-      ? DELETE_CODE_FENCE
-      : adviceOnQuotes(source.split('\n')[line - 1], source[offset]);
-    super(`${prefix}line ${line}: ${advice ?? parserMessage}`);
-    this.line = line;
-    this.column = column;
+    const advice = adviceOnQuotes(source.split('\n')[before.length - 1], source[offset]);
+    super(
+      `${prefix}line ${before.length}: ${adviceOnCodeFence(source) ?? advice ?? parserMessage}`,
+    );
+    this.line = before.length;
+    this.column = before.at(-1)!.length + 1;
   }
 }
 
-export const DELETE_CODE_FENCE =
-  "These three backticks are a Markdown code fence, which isn't TypeScript. Delete the backticks before and after your code, and any language name that follows them.";
-
-/**
- * Returns the position of a cell's first Markdown code fence. A parser takes its backticks for template
- * literals, so the cell's errors are misleading. Call this only for a cell that has an error.
- */
-export function findCodeFence(source: string): { line: number; column: number } | undefined {
-  const lines = withoutComments(source).split('\n');
-  const index = lines.findIndex((line) => /^\s*```/.test(line));
-  return index < 0 ? undefined : { line: index + 1, column: lines[index].indexOf('`') + 1 };
+/** Returns advice for a cell with an error, if it has a code fence. A parser takes those backticks for strings. */
+export function adviceOnCodeFence(source: string): string | undefined {
+  if (!/^\s*```/m.test(withoutComments(source))) return undefined;
+  return "This cell contains a Markdown code fence, which isn't TypeScript. Delete the three backticks before and after your code, and any language name that follows them.";
 }
 
 /** Matches text such as `'A's write'`. */

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { operandOffset, withHints } from './hints';
 import { LanguageServer, type Responses } from './language-server';
 import { type DeclaredName, wordsOf } from './names';
-import { DELETE_CODE_FENCE, findCodeFence } from './syntax-error';
+import { adviceOnCodeFence } from './syntax-error';
 
 /** A type error in a cell. `line` and `column` start at 1. */
 export interface Diagnostic {
@@ -68,25 +68,23 @@ export class Types {
     await this.#server.reread(localFiles);
     await this.#server.change('cell.ts', this.#moduleOf(source, names));
     const report = await this.#server.ask('diagnostic', 'cell.ts');
-    if (!report) return undefined;
     const lines = source.split('\n');
-    const errors = report.items.filter(({ severity, code, range: { start } }) => {
-      const isImplicitAny = code >= 7005 && code <= 7057;
-      return severity === 1 && !isImplicitAny && start.line >= 1 && start.line <= lines.length;
-    });
-    const fence = errors.length > 0 && findCodeFence(source);
-    if (fence) return [{ message: DELETE_CODE_FENCE, code: errors[0].code, ...fence }];
-    return Promise.all(
-      errors.map(async ({ message, code, range: { start }, relatedInformation = [] }) => {
-        const { line, character } = start;
-        const offset = operandOffset(code, lines[line - 1].slice(character));
-        const position = offset !== undefined && { line, character: character + offset };
-        const operand = position ? await this.#server.ask('hover', 'cell.ts', position) : undefined;
+    const errors = report?.items
+      .filter(({ severity, code, range: { start } }) => {
+        const isImplicitAny = code >= 7005 && code <= 7057;
+        return severity === 1 && !isImplicitAny && start.line >= 1 && start.line <= lines.length;
+      })
+      .map(async ({ message, code, range: { start }, relatedInformation = [] }) => {
+        const offset = operandOffset(message, lines[start.line - 1].slice(start.character));
+        const name = { ...start, character: start.character + (offset ?? 0) };
+        const operand =
+          offset === undefined ? null : await this.#server.ask('hover', 'cell.ts', name);
         const related = relatedInformation.map((each) => each.message);
         const hinted = withHints(message, related, operand?.contents.value);
-        return { message: hinted, code, line, column: character + 1 };
-      }),
-    );
+        const place = { line: start.line, column: start.character + 1 };
+        return { message: adviceOnCodeFence(source) ?? hinted, code, ...place };
+      });
+    return errors && Promise.all(errors);
   }
 
   /** Makes the types of a cell's names available to later cells. */

@@ -17,7 +17,7 @@ export const importerFiles = (): string[] =>
 /** Writes the scripts of both workers, and the type declarations that the editor uses. */
 export async function writeWorkers(out: OutputDirectory, pglite: PGliteFiles): Promise<void> {
   const files = importerFiles().map((file) => [file, readFileSync(file, 'base64')]);
-  out.write('types.json', JSON.stringify(declarations(out.sources)));
+  out.write('types.json', JSON.stringify(declarations(out)));
   await bundle(out, ['entries/cell-worker.ts', 'entries/type-worker.ts'], {
     keepNames: true, // learners see the names of classes
     plugins: [postgresInPage, assertInPage],
@@ -98,17 +98,13 @@ declare const setImmediate: {
 };
 declare const clearImmediate: (id?: number) => void;`;
 
-/**
- * Returns the declaration files for the language, the library and a page's modules, by path.
- *
- * @param sources receives the path of each file that is read
- */
-export function declarations(sources: Set<string>): Record<string, string> {
+/** Returns the declaration files for the language, the library and a page's modules, by path. */
+export function declarations(out: Pick<OutputDirectory, 'sources'>): Record<string, string> {
   const read = (directory: string, names: RegExp, to: string) =>
     readdirSync(directory, { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.d.ts') && names.test(name))
       .map((name) => {
-        sources.add(join(directory, name));
+        out.sources.add(join(directory, name));
         return [`${to}/${name}`, readFileSync(join(directory, name), 'utf8')];
       });
   const typesOf = (name: string) => dirname(require.resolve(`@types/${name}/package.json`));

@@ -3,55 +3,43 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { withoutComments } from '../../../kernel/compiler/comments';
 import type { Grade } from '../../score';
-import { type Cell, declares, EXERCISES, exercisesIn, questionsOf } from '../cells';
+import { declares, EXERCISES, exercisesIn, questionsOf } from '../cells';
 import { parseNotebook, sourceOf } from '../read-notebook';
 import { isSolution } from './submission';
 
-/**
- * Returns a warning for each copy that has an answer which the exercise's own file lacks, or a newer
- * version of an answer that didn't pass. The copies aren't run.
- *
- * @param course the learner's working copy, whose top directory is searched too
- * @param graded the path of the graded notebook within `course`
- */
-export function copyWarnings(course: string, graded: string, grade: Grade): string[] {
-  const exercise = EXERCISES.find(({ file }) => file === graded);
-  if (!exercise) return [];
-  const original = readWork(path.join(course, exercise.file));
-  const passed = grade.questions.filter(({ result }) => result === 'passed').map(({ id }) => id);
-  const files = ['exercises', '.'].flatMap((directory) =>
-    readdirSync(path.join(course, directory))
-      .filter((name) => /^[^.].*\.ipynb$/.test(name) && !name.includes('.kept-'))
-      .map((name) => path.join(directory, name)),
-  );
+/** Returns a warning for each copy with an answer that the graded file lacks, or a newer version of one that didn't pass. */
+export function copyWarnings(course: string, graded: string, { questions }: Grade): string[] {
+  if (!EXERCISES.some(({ file }) => file === graded)) return [];
+  const original = readAnswers(path.join(course, graded));
+  const unpassed = questions.filter(({ result }) => result !== 'passed').map(({ id }) => id);
+  const files = ['exercises', '.']
+    .flatMap((folder) =>
+      readdirSync(path.join(course, folder)).map((name) => path.join(folder, name)),
+    )
+    .filter((file) => /^[^.].*\.ipynb$/.test(path.basename(file)) && !file.includes('.kept-'));
   return files.flatMap((file) => {
-    const copy = readWork(path.join(course, file));
-    if (!original || !copy || !exercisesIn(copy.cells).includes(exercise)) return [];
-    const further = questionsOf(exercise).filter(({ id, answer }) => {
-      const [counted, copied] = [original, copy].map(({ cells }) => answerIn(cells, answer));
-      const isNewer = !counted || copy.savedAtMs > original.savedAtMs;
-      return !passed.includes(id) && copied && copied !== counted && isNewer;
-    });
-    if (further.length === 0) return [];
-    const ids = new Intl.ListFormat('en-GB').format(further.map(({ id }) => id));
-    return `${file} has further answers (to ${ids}), but only ${exercise.file} counts for your grade of exercise ${exercise.number}. If you want them to count, copy them into ${exercise.file} together with any helpers that they use, save that file, and grade it again.`;
+    const { code, savedAtMs } = readAnswers(path.join(course, file));
+    const isNewer = (id: string) => !original.code[id] || savedAtMs > original.savedAtMs;
+    const ids = unpassed.filter((id) => code[id] && code[id] !== original.code[id] && isNewer(id));
+    if (ids.length === 0) return [];
+    return `${file} has further answers (to ${ids.join(', ')}), but your grade counts only ${graded}. If you want those answers to count, copy them and any helpers that they use into ${graded}, save it, and grade it again.`;
   });
 }
 
-/** Returns nothing for a copy of a solution, or for a file that isn't a readable notebook. */
-function readWork(file: string): { cells: Cell[]; savedAtMs: number } | undefined {
+/** Returns the code of each attempted answer by its question's id. A solution or a damaged file has none. */
+function readAnswers(file: string): { code: Record<string, string>; savedAtMs: number } {
   try {
     const notebook = parseNotebook(readFileSync(file));
     const cells = notebook.cells.map((cell) => ({ type: cell.cell_type, source: sourceOf(cell) }));
-    return isSolution(notebook) ? undefined : { cells, savedAtMs: statSync(file).mtimeMs };
+    const code: Record<string, string> = {};
+    for (const { id, answer } of isSolution(notebook)
+      ? []
+      : exercisesIn(cells).flatMap(questionsOf)) {
+      const last = cells.findLast((cell) => cell.type === 'code' && declares(cell, answer));
+      if (last && !withoutComments(last.source).includes('notAttempted(')) code[id] = last.source;
+    }
+    return { code, savedAtMs: statSync(file).mtimeMs };
   } catch {
-    return undefined;
+    return { code: {}, savedAtMs: 0 };
   }
-}
-
-/** Returns the code of the last cell that defines an answer, unless it is still a stub. */
-function answerIn(cells: Cell[], answer: string): string | undefined {
-  const cell = cells.findLast((each) => each.type === 'code' && declares(each, answer));
-  const code = withoutComments(cell?.source ?? '').trim();
-  return code.includes('notAttempted(') ? undefined : code;
 }

@@ -35,7 +35,9 @@ test('a copy with a further answer is named, with the question and the file that
     for (const age of [-60, 60]) {
       const [warning, ...others] = warningsWith(t, { [FIRST.file]: STUB, [copy]: RIGHT }, { age });
       assert.ok(
-        warning.startsWith(`${copy} has further answers (to 1.7), but only ${FIRST.file} counts`),
+        warning.startsWith(
+          `${copy} has further answers (to 1.7), but your grade counts only ${FIRST.file}.`,
+        ),
       );
       assert.deepEqual(others, []);
     }
@@ -75,7 +77,7 @@ for (const exercise of EXERCISES) {
       const solved = solution.replace('# Solution', '# Exercise');
       const [warning] = warningsWith(t, { ...files, [COPY]: solved }, options);
       assert.deepEqual(
-        /\(to (.*?)\)/.exec(warning)![1].split(/, | and /),
+        /\(to (.*?)\)/.exec(warning)![1].split(', '),
         questionsOf(exercise).map(({ id }) => id),
       );
     },

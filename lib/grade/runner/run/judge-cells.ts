@@ -1,7 +1,7 @@
 import truncate from 'lodash/truncate';
 import upperFirst from 'lodash/upperFirst';
 import { wordsOf } from '../../../kernel/compiler/names';
-import { findCodeFence } from '../../../kernel/compiler/syntax-error';
+import { adviceOnCodeFence } from '../../../kernel/compiler/syntax-error';
 import { originOf } from '../../../kernel/notebook/origin';
 import { failed, type Question, type Verdict } from '../../checks/question';
 import { quote } from '../../checks/message';
@@ -217,9 +217,8 @@ function withOutcomes(cells: Cell[], outcomes: CellOutcome[]): RunCell[] {
 
 /** The parser finds no names in a cell with a syntax error, or inside a Markdown code fence. */
 function isMeantToDeclare(cell: RunCell, name: string): boolean {
-  if (cell.declared?.includes(name)) return true;
-  const isUnparsed = !cell.declared || (cell.error !== undefined && !!findCodeFence(cell.source));
-  return isUnparsed && declares(cell, name);
+  const isUnparsed = !cell.declared || (cell.error && adviceOnCodeFence(cell.source));
+  return cell.declared?.includes(name) || Boolean(isUnparsed && declares(cell, name));
 }
 
 function describeLaterChanges(answer: string, all: RunCell[], { number }: RunCell): string[] {

@@ -1,40 +1,39 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { runInNewContext } from 'node:vm';
 import { cellsOf, readNotebook } from '../../../test/lessons/cells';
 import { needsShipped } from '../../../test/shipped';
 import { EXERCISES } from '../cells';
-import { NEWEST_NODE, warnOfOldNode } from './newer-node';
+import { warnOfOldNode } from './newer-node';
 
 const place = () => 'cell';
-const onOldNode = (source: string, error?: string) =>
-  warnOfOldNode([{ source, error, place }], () => false);
+const onOldNode = (source: string, error?: string) => warnOfOldNode([{ source, error, place }], {});
+const NEWEST_NODE = /'nodejs', versions: '==(\d+)/.exec(readFileSync('.ci/run', 'utf8'))![1];
 
-const USES = {
-  'Map.prototype.getOrInsert': 'map.getOrInsert(key, 0)',
-  'Map.prototype.getOrInsertComputed': 'this.seen\n  .getOrInsertComputed(key, f)',
-  'Iterator.prototype.some': 'set.values()\n  .some((each) => each > 1)',
-  'Promise.withResolvers': 'Promise.withResolvers<void>()',
-  'Set.prototype.union': 'a.union(b)',
-  'assert.partialDeepStrictEqual': 'assert.partialDeepStrictEqual(a, b)',
-  DisposableStack: 'using stack = new DisposableStack();',
-};
-for (const [feature, source] of Object.entries(USES)) {
-  test(`${feature} is named on a Node that lacks it, but not on the newest Node`, () => {
-    assert.ok(onOldNode(source)?.includes(`the cell uses \`${feature}\``));
-    assert.equal(
-      warnOfOldNode([{ source, place }], () => true),
-      undefined,
-    );
-    if (parseInt(process.versions.node) >= NEWEST_NODE)
-      assert.equal(warnOfOldNode([{ source, place }]), undefined);
+for (const [use, source] of [
+  ['.getOrInsert', 'new Map().getOrInsert(1, 0)'],
+  ['.getOrInsertComputed', 'new Map()\n  .getOrInsertComputed(1, Number)'],
+  ['.values().some', 'new Set().values()\n  .some(Boolean)'],
+  ['Promise.withResolvers', 'Promise.withResolvers()'],
+  ['partialDeepStrictEqual', 'assert.partialDeepStrictEqual({}, {})'],
+  ['Promise.try', 'Promise.try(Number)'],
+  ['Array.fromAsync', 'Array.fromAsync([])'],
+  ['Map.groupBy', 'Map.groupBy([], Number)'],
+  ['.isSubsetOf', 'new Set().isSubsetOf(new Set())'],
+]) {
+  test(`${use} is named exactly if it fails on the grader's Node`, () => {
+    assert.ok(onOldNode(source)?.includes(`the cell uses \`${use}\``));
+    const run = () => runInNewContext(source, { assert });
+    if (warnOfOldNode([{ source, place }])) assert.throws(run, /is not a function/);
+    else run();
   });
 }
 
 test('an iterator in a variable is recognised by its type error', () => {
   const errorAbout = (name: string) =>
     `Property '${name}' does not exist on type 'MapIterator<number>'.`;
-  assert.match(onOldNode('all.some(f)', errorAbout('some'))!, /Iterator\.prototype\.some/);
+  assert.match(onOldNode('all.some(f)', errorAbout('some'))!, /uses `some`/);
   assert.equal(onOldNode('all.length', errorAbout('length')), undefined);
 });
 
@@ -51,9 +50,9 @@ test('ordinary code and ordinary mistakes get no warning', needsShipped(), () =>
   }
 });
 
-test("the teachers' manual and its recipe name the newest Node that CI tests", () => {
+test("the warning, the teachers' manual and its recipe name the newest Node that CI tests", () => {
   const manual = readFileSync('exercises/README.md', 'utf8');
-  assert.ok(readFileSync('.ci/run', 'utf8').includes(`'nodejs', versions: '==${NEWEST_NODE}.`));
+  assert.ok(onOldNode('Promise.try(f)')!.includes(`on Node ${NEWEST_NODE},`));
   assert.ok(manual.includes(`/setup_${NEWEST_NODE}.x`));
   assert.ok(manual.includes(`Grade on Node ${NEWEST_NODE},`));
 });

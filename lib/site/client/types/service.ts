@@ -1,10 +1,6 @@
 import ts from 'typescript-6'; // TypeScript 7 is a native program, so it can't run in a browser.
 import { operandOffset, withHints } from '../../../kernel/compiler/hints';
-import {
-  adviceOnQuotes,
-  DELETE_CODE_FENCE,
-  findCodeFence,
-} from '../../../kernel/compiler/syntax-error';
+import { adviceOnCodeFence, adviceOnQuotes } from '../../../kernel/compiler/syntax-error';
 import type { Answers, CellInPage, Problem, Span } from './messages';
 
 const OPTIONS: ts.CompilerOptions = {
@@ -53,30 +49,22 @@ export class TypeService {
     const source = cell.sources[cell.index];
     const syntactic = this.service.getSyntacticDiagnostics(file);
     const found = syntactic.length > 0 ? syntactic : this.service.getSemanticDiagnostics(file);
+    const fence = adviceOnCodeFence(source);
     const problems = found.flatMap((diagnostic) => {
       const { start = 0, length = 0, code, relatedInformation = [] } = diagnostic;
       if (start < offset || isImplicitAny(code) || MISSING_ON_PAGES.includes(code)) return [];
       const span = spanOf({ start, length }, offset);
       const line = source.slice(0, span.from).split('\n').length;
-      const name = operandOffset(code, source.slice(span.from));
-      const operand = name === undefined ? undefined : this.help(cell, span.from + name);
-      const message = withHints(
-        textOf(diagnostic),
-        relatedInformation.map(textOf),
-        operand?.signature,
-      );
-      return { ...span, line, code, message };
+      const [text, ...related] = [diagnostic, ...relatedInformation].map(textOf);
+      const name = operandOffset(text, source.slice(span.from));
+      const operand = name === undefined ? '' : this.help(cell, span.from + name)?.signature;
+      return { ...span, line, code, message: fence ?? withHints(text, related, operand) };
     });
-    const fence = problems.length > 0 && findCodeFence(source);
-    if (fence) {
-      const from = [...source.split('\n', fence.line - 1), ''].join('\n').length + fence.column - 1;
-      return [{ ...problems[0], from, to: from + 3, line: fence.line, message: DELETE_CODE_FENCE }];
-    }
     if (syntactic.length === 0) return problems;
     // As in the kernel, only the first syntax error is shown, because the others usually follow from it.
     return problems.slice(0, 1).map((problem) => {
       const advice = adviceOnQuotes(source.split('\n')[problem.line - 1], source[problem.from]);
-      return { ...problem, message: advice ?? problem.message };
+      return { ...problem, message: fence ?? advice ?? problem.message };
     });
   }
 

@@ -26,48 +26,35 @@ export function showResults({ commands, shell }, { NotebookActions }) {
   commands.commandExecuted.connect((_, { id }) => {
     const panel = /** @type {Panel} */ (shell.currentWidget);
     if (id !== 'notebook:run-cell-and-select-next' || countActions() === lastAction) return;
-    if (isOurs(panel?.context)) void hold(panel, () => distanceToPrediction(panel));
+    if (isOurs(panel?.context)) void hold(panel, () => distanceToResult(panel));
   });
 }
 
-/** Returns the shortest scroll that shows a cell's outputs, or else their beginning. @param {Panel} panel @param {Cell} cell */
+/** Returns the shortest scroll that shows a cell's outputs and a selected prediction, or else their beginning. @param {Panel} panel @param {Cell} [cell] */
 function distanceToResult(panel, cell) {
   const view = viewOf(panel);
-  const outputs = [...cell.node.querySelectorAll('.jp-OutputArea-child')]
+  const outputs = [...(cell?.node.querySelectorAll('.jp-OutputArea-child') ?? [])]
     .map((output) => output.getBoundingClientRect())
     .filter(({ height }) => height > 0);
   const last = outputs.at(-1);
-  if (!last) return distanceToPrediction(panel);
   // A verdict or an error comes last, and it matters more than a long log before it.
-  const endsWithResult = ['execute_result', 'error'].includes(lastOutputTypeOf(cell));
-  const isFarDown = last.top - outputs[0].top > view.height / 2;
-  const { top } = endsWithResult && isFarDown ? last : outputs[0];
-  return distanceTo(view, top, endOfPrediction(panel, top) ?? last.bottom);
-}
-
-/** JupyterLab shows only the beginning of the next cell, which may leave some options out of sight. @param {Panel} panel */
-function distanceToPrediction(panel) {
-  const top = panel.content.activeCell?.node.getBoundingClientRect().top ?? 0;
-  const bottom = endOfPrediction(panel, top);
-  return bottom === undefined ? undefined : distanceTo(viewOf(panel), top, bottom);
-}
-
-/** Returns where the selected cell ends, if it is a prediction whose options fit in a window that begins at `top`. @param {Panel} panel @param {number} top */
-function endOfPrediction(panel, top) {
-  const cell = panel.content.activeCell;
-  if (!cell?.model?.sharedModel.getSource().includes('**Right.**')) return undefined;
-  const lastOption = [...cell.node.querySelectorAll('.jp-RenderedMarkdown > details')].at(-1);
-  const limit = top + viewOf(panel).height;
-  if (!lastOption || lastOption.getBoundingClientRect().bottom > limit) return undefined;
-  return Math.min(cell.node.getBoundingClientRect().bottom, limit);
-}
-
-/** Returns the shortest scroll that shows a range, or else its beginning. @param {DOMRect} view @param {number} top @param {number} bottom */
-function distanceTo(view, top, bottom) {
-  if (top >= view.top && bottom <= view.bottom) return 0;
+  const endsWithResult = cell && ['execute_result', 'error'].includes(lastOutputTypeOf(cell));
+  const isFarDown = last && last.top - outputs[0].top > view.height / 2;
+  const first = endsWithResult && isFarDown ? last : outputs[0];
+  const { top = 0 } = first ?? panel.content.activeCell?.node.getBoundingClientRect() ?? {};
+  const bottom = endOfPrediction(panel, top + view.height) ?? last?.bottom;
+  if (bottom === undefined || (top >= view.top && bottom <= view.bottom)) return 0;
   const room = Math.min(Math.max(view.height - (bottom - top), 0), CONTEXT_PX);
   const toTop = top - room - view.top;
   return top < view.top - 1 ? toTop : Math.min(toTop, bottom - view.bottom);
+}
+
+/** Returns where the selected cell ends, if it is a prediction whose options end above `limit`. @param {Panel} panel @param {number} limit */
+function endOfPrediction({ content: { activeCell: cell } }, limit) {
+  if (!cell?.model?.sharedModel.getSource().includes('**Right.**')) return undefined;
+  const lastOption = [...cell.node.querySelectorAll('.jp-RenderedMarkdown > details')].at(-1);
+  if (!lastOption || lastOption.getBoundingClientRect().bottom > limit) return undefined;
+  return Math.min(cell.node.getBoundingClientRect().bottom, limit);
 }
 
 /** @param {Cell} cell */
