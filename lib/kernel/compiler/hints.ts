@@ -3,8 +3,9 @@ const ADD_AWAIT =
   "The value is a promise. Did you forget to use 'await' on the call that returned it?";
 /** Matches each type that a message quotes, and captures something if it is a promise or a spread copy of one. */
 const QUOTED_TYPE = /\b(?:types?|and) '((?:[\w"]+ \| )*Promise<|\{[^']* then<)?/gi;
-/** Such an error already has the hint, or concerns a misspelling, an annotation or a callback. */
-const NEEDS_NO_HINT = /'await'|Did you mean|^Generic type|the return type of this signature/;
+/** Such an error already has the hint, or concerns a misspelling, an annotation, a callback or an array of promises. */
+const NEEDS_NO_HINT =
+  /'await'|Did you mean|^Generic type|of this signature|of type '(\(|TimerHandler)|'Promise<[^']*>\[\]'/;
 
 /**
  * Adds hints, such as "Did you forget to use 'await'?", to a type error's first line. The compiler's
@@ -16,7 +17,7 @@ export function withHints(message: string, related: string[], operand = ''): str
   const hints = new Set(related.filter((text) => text.endsWith('?') && !message.includes(text)));
   // The further lines usually compare parts of two types, such as the results of two functions.
   const lines = message.split('\n').filter((line, i) => i === 0 || /^\s*Argument of/.test(line));
-  const isPromise = lines.some(usesPromiseAsValue) || operand.includes('Promise<');
+  const isPromise = lines.some(usesPromiseAsValue) || /^[^{]*(: |=> )Promise</.test(operand);
   if (isPromise && !NEEDS_NO_HINT.test([message, ...related].join())) hints.add(ADD_AWAIT);
   return message.replace(/.*/, (firstLine) => [firstLine, ...hints].join(' '));
 }

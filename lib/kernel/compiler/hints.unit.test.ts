@@ -61,6 +61,10 @@ const OTHER_CAUSE = [
   'update(async () => ({ total: 1 }))',
   'update(async (row: object) => { return { total: 1 }; })',
   'write(db.read)',
+  'db - 5',
+  'setTimeout(db.read(), 10)',
+  'db.get().then(db.read())',
+  'const all: number[] = [1].map(async (n) => n)',
   'const rows: Promise<number>[] = [1]',
   'const sync: { read(): number } = db',
 ];

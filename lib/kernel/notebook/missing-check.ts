@@ -45,10 +45,12 @@ export function describeMissingCheck(
   const scope = checksQuestion(call) ? all : code;
   const [imports, definitions] = partition(provided, (each) => each.startsWith('import '));
   const ending = [call];
-  const isMissing = (name: string): boolean =>
-    wordsOf([code, ...ending].map(withoutComments).join('\n')).has(name) && !defines(scope, name);
+  const isMissing = (name: string, within = scope): boolean =>
+    wordsOf([code, ...ending].map(withoutComments).join('\n')).has(name) && !defines(within, name);
   // A definition may use the definitions above it, so the last one is considered first.
-  for (const each of definitions.reverse()) if (isMissing(each.split(' ')[1])) ending.unshift(each);
+  for (const each of definitions.reverse()) {
+    if (isMissing(each.split(' ')[1], all)) ending.unshift(each);
+  }
   const missing = imports.flatMap((line) => narrowImport(line, isMissing) ?? []).join(' ');
   const addImports = missing && `\`${missing}\` as its first line, and `;
   const addEnding =

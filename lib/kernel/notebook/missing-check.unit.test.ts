@@ -86,6 +86,8 @@ test('the notice repeats only the definitions that the cell needs and lacks', ()
   assert.deepEqual(namesFor(`export type LockRecord = {};\n${answer}`), ['LockStore']);
   assert.equal(namesFor(`interface LockStore {}\n${answer}`), null);
   assert.equal(namesFor('const leaseLock = {}; // LockStore'), null);
+  const notebook = () => new Map([['mine', "const loginReview = { decision: 'approve' };"]]);
+  assert.doesNotMatch(describeMissingCheck('ts-task-login', '', notebook)!, /const loginReview/);
 });
 
 test('a check is recognised with other spaces and quotation marks', () => {

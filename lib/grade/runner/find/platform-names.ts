@@ -48,7 +48,7 @@ const PLATFORMS = {
    * between underscores, unlike an assignment's upload that the student has named after a question.
    */
   canvasQuiz:
-    /^(?<owner>(?<name>(?:(?!_\d+_\d+_)[a-z\d_-])*?\d)_question_)[1-9]\d+_[1-9]\d{2,}_(?<file>.+)/,
+    /^(?<owner>(?<name>(?:(?!_\d+_\d+_)[a-z\d_-])*?\d)_question_[1-9]\d+_)[1-9]\d{2,}_(?<file>.+)/,
   /**
    * `doejane_LATE_123_456_a.ipynb`, in which 123 is the user's id and 456 is the file's. The pattern
    * requires several digits and an extension, so that it matches neither `exercise_1_2_ann.ipynb` nor a

@@ -65,9 +65,6 @@ const NOT_A_STUDENT =
 /** The name is normalised, because macOS may store an accent as a separate character. */
 const nameOf = ({ path }: Node): string => path.at(-1)!.normalize();
 const identityIn = (name: string): Identity | undefined => uploadIn(name)?.student;
-/** Whatever a platform has named after a student is their upload, unless it is macOS's hidden copy. */
-const isBesideSubmissions = (name: string): boolean =>
-  NOT_A_STUDENT.test(name) && (name.startsWith('.') || !identityIn(name));
 const stemOf = (node: Node): string => nameOf(node).replace(EXTENSION, '');
 
 function nodeOf({ place, found, leftOut }: SearchedPlace): Node {
@@ -95,10 +92,16 @@ function childrenOf({ path, items }: Node): Node[] {
 
 /** Returns the nodes that each belong to one student, after opening those that hold a class. */
 function ownersAmong(siblings: Node[]): Node[] {
+  const hasRow = (node: Node): boolean => node.items.some(({ found }) => found);
+  const isUpload = (node: Node): boolean =>
+    !nameOf(node).startsWith('.') && !!platformIdentityOf(node);
+  // In a download, an upload of any kind is a student's. Elsewhere, a name may match by accident.
+  const isInDownload = siblings.some((node) => isUpload(node) && hasRow(node));
   const nodes = siblings.filter(
     (node) =>
-      !(isBesideSubmissions(nameOf(node)) || isUnownedCode(node)) ||
-      node.items.some(({ found }) => found),
+      !(NOT_A_STUDENT.test(nameOf(node)) || isUnownedCode(node)) ||
+      hasRow(node) ||
+      (isInDownload && isUpload(node)),
   );
   const withWork = nodes.filter((node) => exercisesIn(node).length > 0);
   const areClasses =
@@ -119,7 +122,7 @@ function isUnownedCode(node: Node): boolean {
 
 /** Returns whether a platform has named most of the files. A single name may match by accident. */
 function isDownload({ path, items }: Node): boolean {
-  const files = items.filter((item) => !isBesideSubmissions(item.path.at(-1)!));
+  const files = items.filter((item) => !NOT_A_STUDENT.test(item.path.at(-1)!));
   const named = files.filter((item) => item.path.slice(path.length).some(identityIn));
   return named.length > files.length / 2;
 }

@@ -297,3 +297,9 @@ test("a Canvas quiz's uploads are joined by the student, whose id isn't guessed"
   ];
   assert.deepEqual(await students('in'), expected);
 });
+
+test("a teacher's spreadsheet whose name resembles an upload gets no row", async (t) => {
+  const sheets = { 'in/cs_101_2026_roster.xlsx': '', 'in/class/grades_2026_1008_final.csv': '' };
+  const students = classWith(t, { 'in/class/ann.ipynb': one, 'in/class/bo.ipynb': one, ...sheets });
+  assert.deepEqual(await students('in'), ['ann: 1', 'bo: 1']);
+});

@@ -45,13 +45,10 @@ export async function judgeCells(
   // process, from which only passes count, so they can't cost an answer its points.
   const all = withOutcomes(cells, outcomes);
   const mistyped = all.filter(({ hasTypeError }) => hasTypeError);
-  const withWarning = () => {
-    const hasFailure = Object.values(verdicts).some(({ result }) => result === 'failed');
-    const warning = hasFailure
-      ? warnOfOldNode(all.filter(({ type }) => type === 'code'))
-      : undefined;
-    return { verdicts, ...(warning && { warning }) };
-  };
+  const oldNode = warnOfOldNode(all.filter(({ type }) => type === 'code'));
+  const hasFailure = (): boolean =>
+    Object.values(verdicts).some(({ result }) => result === 'failed');
+  const withWarning = () => ({ verdicts, ...(oldNode && hasFailure() && { warning: oldNode }) });
   if (mistyped.length === 0) return withWarning();
   const rest = asked.filter(({ id }) => verdicts[id].result !== 'passed');
   const second = await runAndJudge({ ...job, ignoresTypes: true }, cells, rest, budget).catch(
