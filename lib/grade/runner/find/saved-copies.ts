@@ -32,9 +32,8 @@ function readAnswers(file: string): { code: Record<string, string>; savedAtMs: n
     const notebook = parseNotebook(readFileSync(file));
     const cells = notebook.cells.map((cell) => ({ type: cell.cell_type, source: sourceOf(cell) }));
     const code: Record<string, string> = {};
-    for (const { id, answer } of isSolution(notebook)
-      ? []
-      : exercisesIn(cells).flatMap(questionsOf)) {
+    const exercises = isSolution(notebook) ? [] : exercisesIn(cells);
+    for (const { id, answer } of exercises.flatMap(questionsOf)) {
       const last = cells.findLast((cell) => cell.type === 'code' && declares(cell, answer));
       if (last && !withoutComments(last.source).includes('notAttempted(')) code[id] = last.source;
     }

@@ -23,7 +23,8 @@ export function warnOfOldNode(
   globals: object = { __proto__: globalThis, assert },
 ): string | undefined {
   for (const [feature, pattern] of Object.entries(USES)) {
-    for (const { source, error = '', place } of get(globals, feature) ? [] : cells) {
+    if (get(globals, feature)) continue;
+    for (const { source, error = '', place } of cells) {
       const use = pattern.exec(`${withoutComments(source)}\n${error}`)?.[0].replace(/\s/g, '');
       if (!use) continue;
       return `this grade may be too low, because the ${place()} uses \`${use}\`, which the grader's Node ${process.versions.node} doesn't have. Grade the notebook on Node 26, or rewrite that code`;
