@@ -26,7 +26,11 @@ export function showResults({ commands, shell }, { NotebookActions }) {
   commands.commandExecuted.connect((_, { id }) => {
     const panel = /** @type {Panel} */ (shell.currentWidget);
     if (id !== 'notebook:run-cell-and-select-next' || countActions() === lastAction) return;
-    if (isOurs(panel?.context)) void hold(panel, () => distanceToResult(panel));
+    if (!isOurs(panel?.context)) return;
+    // A tall result or a long text may have kept the options of the cell just left below the window.
+    const left = panel.content.widgets[panel.content.activeCellIndex - 1];
+    const toOptions = () => (endOfOptions(left) ?? 0) - viewOf(panel).bottom;
+    void hold(panel, toOptions() > 1 ? toOptions : () => distanceToResult(panel));
   });
 }
 
@@ -51,10 +55,15 @@ function distanceToResult(panel, cell) {
 
 /** Returns where the selected cell ends, if it is a prediction whose options end above `limit`. @param {Panel} panel @param {number} limit */
 function endOfPrediction({ content: { activeCell: cell } }, limit) {
-  if (!cell?.model?.sharedModel.getSource().includes('**Right.**')) return undefined;
-  const lastOption = [...cell.node.querySelectorAll('.jp-RenderedMarkdown > details')].at(-1);
-  if (!lastOption || lastOption.getBoundingClientRect().bottom > limit) return undefined;
+  if (!cell || (endOfOptions(cell) ?? Infinity) > limit) return undefined;
   return Math.min(cell.node.getBoundingClientRect().bottom, limit);
+}
+
+/** Returns where a cell's last option ends, if the cell is a prediction. @param {Cell} [cell] */
+function endOfOptions(cell) {
+  if (!cell?.model?.sharedModel.getSource().includes('**Right.**')) return undefined;
+  const options = cell.node.querySelectorAll('.jp-RenderedMarkdown > details');
+  return [...options].at(-1)?.getBoundingClientRect().bottom;
 }
 
 /** @param {Cell} cell */

@@ -13,26 +13,32 @@ describe("on a laptop's screen", needsBrowser, () => {
 
   for (const { file } of lessons) {
     const cells = cellsOf(readNotebook(file));
-    // After a code cell, its result takes precedence.
-    const steps = cells.slice(0, -1).flatMap((from, i) => {
-      const to = cells[i + 1];
-      return !from.isCode && to.source.includes('**Right.**') ? [[from.id, to.id]] : [];
-    });
-    if (steps.length === 0) continue;
+    const predictions = cells.filter(({ source }) => source.includes('**Right.**'));
+    if (predictions.length === 0) continue;
 
-    test(`${file}: Shift+Enter shows every option of a prediction that fits`, async () => {
+    test(`${file}: Shift+Enter shows the options of every prediction`, async () => {
       await lab.open(file);
-      for (const [from, to] of steps) {
-        await lab.select(from);
-        await lab.scrollTo(from);
-        // The prediction's first line is then at the bottom of the window, which is enough for JupyterLab.
-        const cell = await learner.cell(to);
-        await learner.scrollTo(cell, 600);
-        await lab.pressShiftEnter();
-        await learner.untilStill();
-        const option = (await cell.locator('details').last().boundingBox())!;
-        const height = option.y + option.height - (await learner.topOf(cell));
-        if (height < 550) assert.ok(await learner.sees(cell, height - 1), to);
+      for (const prediction of predictions) {
+        const cell = await learner.cell(prediction.id);
+        const lastOption = cell.locator('details').last();
+        /** Presses Shift+Enter while only the prediction's first line is on the screen. */
+        const advanceFrom = async (id: string) => {
+          await lab.select(id);
+          await lab.scrollTo(id);
+          await learner.scrollTo(cell, 620);
+          await lab.pressShiftEnter();
+          await learner.untilStill();
+        };
+        const above = cells[cells.indexOf(prediction) - 1];
+        // After a code cell, its result takes precedence, so the options may need one more key.
+        if (above && !above.isCode) {
+          await advanceFrom(above.id);
+          const option = (await lastOption.boundingBox())!;
+          const height = option.y + option.height - (await learner.topOf(cell));
+          if (height < 550) assert.ok(await learner.sees(cell, height - 1), prediction.id);
+        }
+        await advanceFrom(prediction.id);
+        assert.ok(await learner.sees(lastOption), `The next key passes ${prediction.id}.`);
       }
       await lab.close();
     });

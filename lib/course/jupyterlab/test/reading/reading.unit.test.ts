@@ -156,6 +156,21 @@ for (const [name, source, top, optionsHeight, resultTop, scroll] of [
   });
 }
 
+for (const [optionsEnd, scroll] of [
+  [900, 300],
+  [500, 0],
+]) {
+  test(`Shift+Enter past options that end at ${optionsEnd} moves the notebook by ${scroll} pixels`, async (t) => {
+    const { lab, panel, view, box } = await open(t, 'ab');
+    panel.cell('a').node = { querySelectorAll: () => [box(optionsEnd - 30, 30)] };
+    panel.type('a', '**Right.**');
+    panel.content.activeCellIndex = 1;
+    lab.app.commands.commandExecuted.emit({ id: 'notebook:run-cell-and-select-next' });
+    await lab.pass(500);
+    assert.equal(view.scrollTop, scroll);
+  });
+}
+
 test('a reload selects the same cell, and keeps the cursor within its shorter text', async (t) => {
   const panel = await new FakeLab(t, keepCursorOnReload).open('a', [code('mine')]);
   const getCursorPosition = () => ({ line: 5, column: 9 });
