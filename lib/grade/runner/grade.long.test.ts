@@ -40,7 +40,10 @@ test('a solution grades the exercise beside it, also where the library is elsewh
 test('a grade names a copy with further answers, and still counts only the original', async (t) => {
   const copy = path.join(enterWorkingCopy(t, exercise1()), '../ann.ipynb');
   writeFileSync(copy, exercise1("const refutation = 'AAAPBBBBA';"));
-  assert.match((await gradeExercise('1')).text, /2 of 10[^]*ann\.ipynb has further answers/);
+  assert.match(
+    (await gradeExercise('1')).text,
+    /^Warning: .*ann\.ipynb has further answers[^]*2 of 10/,
+  );
 });
 
 test('a grade warns that it may be too low if the run with mistyped cells is killed', async (t) => {

@@ -57,9 +57,10 @@ export async function grade(exercise: string): Promise<Shown> {
     if (earned.warning) warnings.unshift(`${earned.warning}.`);
     warnings.push(...copyWarnings(workingCopy, name, earned));
     const notice = savedFileNotice({ savedAt, gradedAt: new Date(), hasChanged });
+    // The warnings come first, because a report can be taller than the window.
     const shown = stack(
-      report(name, earned),
       ...(warnings.length > 0 ? [prose(`**Warning:** ${warnings.join(' ')}`)] : []),
+      report(name, earned),
       notice,
     );
     // If the file has changed again, it is unknown which version earned the grade.
