@@ -29,9 +29,16 @@ export function showResults({ commands, shell }, { NotebookActions }) {
     if (!isOurs(panel?.context)) return;
     // A tall result or a long text may have kept the options of the cell just left below the window.
     const left = panel.content.widgets[panel.content.activeCellIndex - 1];
-    const toOptions = () => (endOfOptions(left) ?? 0) - viewOf(panel).bottom;
-    void hold(panel, toOptions() > 1 ? toOptions : () => distanceToResult(panel));
+    const isUnseen = (endOfOptions(left) ?? 0) > viewOf(panel).bottom + 1;
+    void hold(panel, () => (isUnseen ? distanceToOptions(panel, left) : distanceToResult(panel)));
   });
+}
+
+/** Returns the scroll that shows a prediction's options, and up to half a window of the text after them. @param {Panel} panel @param {Cell} cell */
+function distanceToOptions(panel, cell) {
+  const { bottom, height } = viewOf(panel);
+  const end = endOfOptions(cell);
+  return end && Math.min(cell.node.getBoundingClientRect().bottom, end + height / 2) - bottom;
 }
 
 /** Returns the shortest scroll that shows a cell's outputs and a selected prediction, or else their beginning. @param {Panel} panel @param {Cell} [cell] */

@@ -156,13 +156,17 @@ for (const [name, source, top, optionsHeight, resultTop, scroll] of [
   });
 }
 
-for (const [optionsEnd, scroll] of [
-  [900, 300],
-  [500, 0],
+for (const [optionsEnd, cellEnd, scroll] of [
+  [900, 950, 350],
+  [900, 2_000, 600],
+  [500, 950, 0],
 ]) {
-  test(`Shift+Enter past options that end at ${optionsEnd} moves the notebook by ${scroll} pixels`, async (t) => {
+  test(`Shift+Enter past options that end at ${optionsEnd} of ${cellEnd} moves the notebook by ${scroll} pixels`, async (t) => {
     const { lab, panel, view, box } = await open(t, 'ab');
-    panel.cell('a').node = { querySelectorAll: () => [box(optionsEnd - 30, 30)] };
+    panel.cell('a').node = {
+      ...box(0, cellEnd),
+      querySelectorAll: () => [box(optionsEnd - 30, 30)],
+    };
     panel.type('a', '**Right.**');
     panel.content.activeCellIndex = 1;
     lab.app.commands.commandExecuted.emit({ id: 'notebook:run-cell-and-select-next' });
