@@ -348,13 +348,13 @@ function runGradeCell(mine: Directory): string {
   return mine.at('solutions').run('node', '-e', script);
 }
 
-test("the solution's grade cell warns below the result", (t) => {
+test("the solution's grade cell warns above the result", (t) => {
   const { mine } = splicedCourses(t);
   mine.edit(EXERCISE, {
     answer:
       "import { check } from '../lib'; const refutation = 'AAAPBBBBA'; await check('1.7', refutation);",
   });
-  assert.match(runGradeCell(mine), /\d of 10 points[^]*Warning: .*cell 2\. .*npm run update/);
+  assert.match(runGradeCell(mine), /Warning: .*cell 2\. .*npm run update[^]*\d of 10 points/);
 });
 
 test("the solution's grade cell explains an exercise that git made unreadable", (t) => {
