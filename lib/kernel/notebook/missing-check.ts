@@ -1,5 +1,4 @@
 // Recognises the edits after which a check gives no verdict.
-import partition from 'lodash/partition';
 import { withoutComments } from '../compiler/comments';
 import { wordsOf } from '../compiler/names';
 import checkLines from './check-lines.json';
@@ -43,12 +42,12 @@ export function describeMissingCheck(
 
   // An exercise imports `check` in its first cell, whereas a task has its own imports.
   const scope = checksQuestion(call) ? all : code;
-  const [imports, definitions] = partition(provided, (each) => each.startsWith('import '));
+  const imports = provided.filter((each) => each.startsWith('import '));
   const ending = [call];
   const isMissing = (name: string, within = scope): boolean =>
     wordsOf([code, ...ending].map(withoutComments).join('\n')).has(name) && !defines(within, name);
   // A definition may use the definitions above it, so the last one is considered first.
-  for (const each of definitions.reverse()) {
+  for (const each of provided.slice(imports.length).reverse()) {
     if (isMissing(each.split(' ')[1], all)) ending.unshift(each);
   }
   const missing = imports.flatMap((line) => narrowImport(line, isMissing) ?? []).join(' ');
