@@ -30,15 +30,14 @@ export function showResults({ commands, shell }, { NotebookActions }) {
     // A tall result or a long text may have kept the options of the cell just left below the window.
     const left = panel.content.widgets[panel.content.activeCellIndex - 1];
     const isUnseen = (endOfOptions(left) ?? 0) > viewOf(panel).bottom + 1;
-    void hold(panel, () => (isUnseen ? distanceToOptions(panel, left) : distanceToResult(panel)));
+    void hold(panel, () => (isUnseen ? distanceToQuestion(panel, left) : distanceToResult(panel)));
   });
 }
 
-/** Returns the scroll that shows a prediction's options, and up to half a window of the text after them. @param {Panel} panel @param {Cell} cell */
-function distanceToOptions(panel, cell) {
-  const { bottom, height } = viewOf(panel);
-  const end = endOfOptions(cell);
-  return end && Math.min(cell.node.getBoundingClientRect().bottom, end + height / 2) - bottom;
+/** Returns the scroll back to a prediction's question, if JupyterLab has passed it. @param {Panel} panel @param {Cell} cell */
+function distanceToQuestion(panel, cell) {
+  const question = lastBoxIn(cell, 'p:has(+ details)');
+  return question && Math.min(question.top - viewOf(panel).top, 0);
 }
 
 /** Returns the shortest scroll that shows a cell's outputs and a selected prediction, or else their beginning. @param {Panel} panel @param {Cell} [cell] */
@@ -69,8 +68,13 @@ function endOfPrediction({ content: { activeCell: cell } }, limit) {
 /** Returns where a cell's last option ends, if the cell is a prediction. @param {Cell} [cell] */
 function endOfOptions(cell) {
   if (!cell?.model?.sharedModel.getSource().includes('**Right.**')) return undefined;
-  const options = cell.node.querySelectorAll('.jp-RenderedMarkdown > details');
-  return [...options].at(-1)?.getBoundingClientRect().bottom;
+  return lastBoxIn(cell, 'details')?.bottom;
+}
+
+/** Returns the place of the last matching block of a text cell. @param {Cell} cell @param {string} selector */
+function lastBoxIn({ node }, selector) {
+  const blocks = node.querySelectorAll(`.jp-RenderedMarkdown > ${selector}`);
+  return [...blocks].at(-1)?.getBoundingClientRect();
 }
 
 /** @param {Cell} cell */

@@ -16,7 +16,7 @@ describe("on a laptop's screen", needsBrowser, () => {
     const predictions = cells.filter(({ source }) => source.includes('**Right.**'));
     if (predictions.length === 0) continue;
 
-    test(`${file}: Shift+Enter shows the options of every prediction`, async () => {
+    test(`${file}: Shift+Enter shows every prediction, and then the next cell`, async () => {
       await lab.open(file);
       for (const prediction of predictions) {
         const cell = await learner.cell(prediction.id);
@@ -39,6 +39,10 @@ describe("on a laptop's screen", needsBrowser, () => {
         }
         await advanceFrom(prediction.id);
         assert.ok(await learner.sees(lastOption), `The next key passes ${prediction.id}.`);
+        const question = cell.locator('p:has(+ details)').last();
+        assert.ok(await learner.sees(question), `The question of ${prediction.id} is cut off.`);
+        const next = learner.notebook.locator('.jp-Cell.jp-mod-active');
+        assert.ok(await learner.sees(next), `The cell after ${prediction.id} is out of sight.`);
       }
       await lab.close();
     });

@@ -156,20 +156,23 @@ for (const [name, source, top, optionsHeight, resultTop, scroll] of [
   });
 }
 
-for (const [optionsEnd, cellEnd, scroll] of [
-  [900, 950, 350],
-  [900, 2_000, 600],
-  [500, 950, 0],
-]) {
-  test(`Shift+Enter past options that end at ${optionsEnd} of ${cellEnd} moves the notebook by ${scroll} pixels`, async (t) => {
+/** The question begins 200 pixels above the end of the options. JupyterLab scrolls by `ownScroll` after the command. */
+for (const [name, optionsEnd, ownScroll, scroll] of [
+  ['goes back only as far as the question', 900, 850, 700],
+  ['stays where JupyterLab stops, if the question is in view there', 900, 500, 500],
+  ["doesn't go back if they were already visible", 500, 450, 450],
+] as const) {
+  test(`Shift+Enter past a prediction's options ${name}`, async (t) => {
     const { lab, panel, view, box } = await open(t, 'ab');
-    panel.cell('a').node = {
-      ...box(0, cellEnd),
-      querySelectorAll: () => [box(optionsEnd - 30, 30)],
-    };
+    const [question, options] = [box(optionsEnd - 200, 50), box(optionsEnd - 150, 150)];
+    // As in lesson 03, the cell begins with a fold that doesn't belong to the prediction.
+    const querySelectorAll = (selector: string) =>
+      selector.endsWith('> details') ? [box(0, 40), options] : [question];
+    panel.cell('a').node = { ...box(0, optionsEnd + 50), querySelectorAll };
     panel.type('a', '**Right.**');
     panel.content.activeCellIndex = 1;
     lab.app.commands.commandExecuted.emit({ id: 'notebook:run-cell-and-select-next' });
+    view.scrollTop = ownScroll;
     await lab.pass(500);
     assert.equal(view.scrollTop, scroll);
   });
