@@ -29,7 +29,9 @@ export function showResults({ commands, shell }, { NotebookActions }) {
     if (!isOurs(panel?.context)) return;
     // A tall result or a long text may have kept the options of the cell just left below the window.
     const left = panel.content.widgets[panel.content.activeCellIndex - 1];
-    const isUnseen = (endOfOptions(left) ?? 0) > viewOf(panel).bottom + 1;
+    const isCutOff = (endOfOptions(left) ?? 0) > viewOf(panel).bottom + 1;
+    // A learner who has opened an option has seen the prediction. A fold that begins the cell isn't an option.
+    const isUnseen = isCutOff && !lastBoxIn(left, 'p ~ details[open]');
     void hold(panel, () => (isUnseen ? distanceToQuestion(panel, left) : distanceToResult(panel)));
   });
 }

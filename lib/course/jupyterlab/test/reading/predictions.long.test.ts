@@ -47,4 +47,30 @@ describe("on a laptop's screen", needsBrowser, () => {
       await lab.close();
     });
   }
+
+  for (const [name, file, id, folds, seesQuestion] of [
+    ['leaves opened options', '99-summary', 'md-predict-parcel', 'summary', false],
+    [
+      "stops after a puzzle's opened answer",
+      '03-the-paused-holder',
+      'md-confirming-the-lease',
+      'summary:has-text("Show the race")',
+      true,
+    ],
+  ] as const) {
+    test(`Shift+Enter ${name}`, async () => {
+      await lab.open(`notebooks/${file}.ipynb`);
+      await lab.select(id);
+      await lab.scrollTo(id);
+      const cell = await learner.cell(id);
+      for (const fold of await cell.locator(folds).all()) await fold.click();
+      const question = cell.locator('p:has(+ details)').last();
+      await learner.scrollTo(question, 620);
+      await lab.pressShiftEnter();
+      await learner.untilStill();
+      assert.equal(await learner.sees(question), seesQuestion);
+      assert.ok(await learner.sees(learner.notebook.locator('.jp-Cell.jp-mod-active'), 100));
+      await lab.close();
+    });
+  }
 });

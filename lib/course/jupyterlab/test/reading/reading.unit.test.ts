@@ -157,17 +157,20 @@ for (const [name, source, top, optionsHeight, resultTop, scroll] of [
 }
 
 /** The question begins 200 pixels above the end of the options. JupyterLab scrolls by `ownScroll` after the command. */
-for (const [name, optionsEnd, ownScroll, scroll] of [
+for (const [name, optionsEnd, ownScroll, scroll, isOpen = false] of [
   ['goes back only as far as the question', 900, 850, 700],
   ['stays where JupyterLab stops, if the question is in view there', 900, 500, 500],
   ["doesn't go back if they were already visible", 500, 450, 450],
+  ["doesn't go back if the learner has opened one", 900, 850, 850, true],
 ] as const) {
   test(`Shift+Enter past a prediction's options ${name}`, async (t) => {
     const { lab, panel, view, box } = await open(t, 'ab');
     const [question, options] = [box(optionsEnd - 200, 50), box(optionsEnd - 150, 150)];
     // As in lesson 03, the cell begins with a fold that doesn't belong to the prediction.
-    const querySelectorAll = (selector: string) =>
-      selector.endsWith('> details') ? [box(0, 40), options] : [question];
+    const querySelectorAll = (selector: string) => {
+      if (selector.endsWith('[open]')) return isOpen ? [options] : [];
+      return selector.endsWith('> details') ? [box(0, 40), options] : [question];
+    };
     panel.cell('a').node = { ...box(0, optionsEnd + 50), querySelectorAll };
     panel.type('a', '**Right.**');
     panel.content.activeCellIndex = 1;
