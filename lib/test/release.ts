@@ -24,6 +24,7 @@ export const RELEASES = {
   '1.8.0': 'c4b35bf',
   '1.9.0': '1712f06',
   '1.10.0': '1ce20ba',
+  '1.11.0': 'cd6d91b',
 };
 
 const COMMITS = Object.values(RELEASES);
