@@ -138,3 +138,9 @@ test(
     assert.equal(output, 'true');
   },
 );
+
+test("a test's kernel has ports that the system doesn't offer to parallel tests", () => {
+  const file = resolve(__dirname, '../../kernel/test/reserved_ports.py');
+  const { status, stderr } = spawnSync('python', [file], { encoding: 'utf8' });
+  assert.equal(status, 0, stderr);
+});
