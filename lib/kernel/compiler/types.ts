@@ -75,12 +75,12 @@ export class Types {
         return severity === 1 && !isImplicitAny && start.line >= 1 && start.line <= lines.length;
       })
       .map(async ({ message, code, range: { start }, relatedInformation = [] }) => {
-        const offset = operandOffset(message, lines[start.line - 1].slice(start.character));
+        const offset = operandOffset(code, lines[start.line - 1].slice(start.character));
         const name = { ...start, character: start.character + (offset ?? 0) };
         const operand =
           offset === undefined ? null : await this.#server.ask('hover', 'cell.ts', name);
         const related = relatedInformation.map((each) => each.message);
-        const hinted = withHints(message, related, operand?.contents.value);
+        const hinted = withHints({ code, message, related, operand: operand?.contents.value });
         const place = { line: start.line, column: start.character + 1 };
         return { message: adviceOnCodeFence(source) ?? hinted, code, ...place };
       });

@@ -55,10 +55,11 @@ export class TypeService {
       if (start < offset || isImplicitAny(code) || MISSING_ON_PAGES.includes(code)) return [];
       const span = spanOf({ start, length }, offset);
       const line = source.slice(0, span.from).split('\n').length;
-      const [text, ...related] = [diagnostic, ...relatedInformation].map(textOf);
-      const name = operandOffset(text, source.slice(span.from));
+      const [message, ...related] = [diagnostic, ...relatedInformation].map(textOf);
+      const name = operandOffset(code, source.slice(span.from));
       const operand = name === undefined ? '' : this.help(cell, span.from + name)?.signature;
-      return { ...span, line, code, message: fence ?? withHints(text, related, operand) };
+      const hinted = withHints({ code, message, related, operand });
+      return { ...span, line, code, message: fence ?? hinted };
     });
     if (syntactic.length === 0) return problems;
     // As in the kernel, only the first syntax error is shown, because the others usually follow from it.
