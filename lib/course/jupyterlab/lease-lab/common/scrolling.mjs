@@ -4,6 +4,10 @@
 /** Text, pictures and charts are drawn one after another, so a layout is trusted only after this long. */
 const SETTLE_MS = 2_000;
 const MODIFIERS = ['Shift', 'Control', 'Alt', 'Meta'];
+/** If there is room, this much stays visible above what we show, such as the code above a result. */
+const CONTEXT_PX = 60;
+/** A browser rounds its scroll position, so an edge that is this far outside the window counts as visible. */
+export const ROUNDING_PX = 1;
 
 /** The class of a notebook that JupyterLab hasn't yet drawn as far as the learner's place. */
 export const ARRIVING = 'lease-lab-arriving';
@@ -33,6 +37,21 @@ const holders = new WeakMap();
 
 /** Returns the part of the screen in which a tab shows its cells. @param {Panel} panel */
 export const viewOf = ({ content }) => content.outerNode.getBoundingClientRect();
+
+/**
+ * Returns how many pixels to scroll down to show a range, or its beginning if it doesn't fit.
+ *
+ * @param {Panel} panel @param {{ top: number, bottom: number }} range
+ */
+export function distanceToShow(panel, { top, bottom }) {
+  const view = viewOf(panel);
+  if (top >= view.top && bottom <= view.bottom) return 0;
+  const spareHeight = Math.max(view.height - (bottom - top), 0);
+  const toAlignTop = top - Math.min(spareHeight, CONTEXT_PX) - view.top;
+  const toAlignBottom = bottom - view.bottom;
+  const beginsAboveView = top < view.top - ROUNDING_PX;
+  return beginsAboveView ? toAlignTop : Math.min(toAlignTop, toAlignBottom);
+}
 
 /** @param {Panel} panel */
 export const isHeld = (panel) => holders.has(panel);

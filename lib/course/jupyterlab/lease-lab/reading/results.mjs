@@ -1,10 +1,15 @@
-// Shows the result of the cell that the learner has just run, and the prediction that they have reached.
+// Decides what to show after the learner has run a cell. `prediction-scroll.mjs` measures predictions.
 import { isOurs } from '../common/notebooks.mjs';
-import { countActions, hold, release, viewOf } from '../common/scrolling.mjs';
+import { countActions, distanceToShow, hold, release, viewOf } from '../common/scrolling.mjs';
+import {
+  bottomOfPrediction,
+  distanceBackToQuestion,
+  distanceToPrediction,
+  isUnseenPrediction,
+} from './prediction-scroll.mjs';
 /** @import { App, Cell, Packages, Panel } from '../api.js' */
 
-/** If there is room, this much of a cell's code stays visible above its result. */
-const CONTEXT_PX = 60;
+const SHIFT_ENTER = 'notebook:run-cell-and-select-next';
 
 /**
  * After Shift+Enter, JupyterLab keeps the next cell in view, so a tall result would lose its first
@@ -13,70 +18,65 @@ const CONTEXT_PX = 60;
  * @param {App} app @param {Packages} packages
  */
 export function showResults({ commands, shell }, { NotebookActions }) {
-  let lastAction = -1;
+  /** The number of the last key press or click that ran a code cell. */
+  let actionOfLastRun = -1;
+  const hasThisActionRunCode = () => countActions() === actionOfLastRun;
+
   NotebookActions.executionScheduled.connect((_, { notebook, cell }) => {
     const panel = /** @type {Panel} */ (notebook.parent);
     if (!isOurs(panel?.context)) return;
-    if (countActions() === lastAction) return release(panel);
-    lastAction = countActions();
-    const isRunning = () => cell.model?.executionState === 'running';
-    void hold(panel, () => distanceToResult(panel, cell), isRunning);
+    if (hasThisActionRunCode()) return release(panel);
+    actionOfLastRun = countActions();
+    scrollAfterCodeCell(panel, cell);
   });
-  // A text cell is never scheduled, so we watch for the command that Shift+Enter runs.
+  // A text cell is never scheduled, so we watch for the command instead.
   commands.commandExecuted.connect((_, { id }) => {
+    if (id !== SHIFT_ENTER || hasThisActionRunCode()) return;
     const panel = /** @type {Panel} */ (shell.currentWidget);
-    if (id !== 'notebook:run-cell-and-select-next' || countActions() === lastAction) return;
-    if (!isOurs(panel?.context)) return;
-    // A tall result or a long text may have kept the options of the cell just left below the window.
-    const left = panel.content.widgets[panel.content.activeCellIndex - 1];
-    const isCutOff = (endOfOptions(left) ?? 0) > viewOf(panel).bottom + 1;
-    // A learner who has opened an option has seen the prediction. A fold that begins the cell isn't an option.
-    const isUnseen = isCutOff && !lastBoxIn(left, 'p ~ details[open]');
-    void hold(panel, () => (isUnseen ? distanceToQuestion(panel, left) : distanceToResult(panel)));
+    if (isOurs(panel?.context)) scrollAfterTextCell(panel);
   });
 }
 
-/** Returns the scroll back to a prediction's question, if JupyterLab has passed it. @param {Panel} panel @param {Cell} cell */
-function distanceToQuestion(panel, cell) {
-  const question = lastBoxIn(cell, 'p:has(+ details)');
-  return question && Math.min(question.top - viewOf(panel).top, 0);
+/** @param {Panel} panel @param {Cell} cell */
+function scrollAfterCodeCell(panel, cell) {
+  const distance = () => {
+    const result = rangeOfResult(panel, cell);
+    if (!result) return distanceToPrediction(panel);
+    // The result takes precedence, so a prediction below it is included only if both fit.
+    const bottom = bottomOfPrediction(panel, result.top) ?? result.bottom;
+    return distanceToShow(panel, { top: result.top, bottom });
+  };
+  const isRunning = () => cell.model?.executionState === 'running';
+  void hold(panel, distance, isRunning);
 }
 
-/** Returns the shortest scroll that shows a cell's outputs and a selected prediction, or else their beginning. @param {Panel} panel @param {Cell} [cell] */
-function distanceToResult(panel, cell) {
-  const view = viewOf(panel);
-  const outputs = [...(cell?.node.querySelectorAll('.jp-OutputArea-child') ?? [])]
+/** @param {Panel} panel */
+function scrollAfterTextCell(panel) {
+  // JupyterLab has already selected the next cell.
+  const textCell = panel.content.widgets[panel.content.activeCellIndex - 1];
+  if (textCell && isUnseenPrediction(panel, textCell)) {
+    void hold(panel, () => distanceBackToQuestion(panel, textCell));
+  } else {
+    void hold(panel, () => distanceToPrediction(panel));
+  }
+}
+
+/**
+ * Returns the part of a cell's outputs that the learner should see, if any output is displayed.
+ *
+ * @param {Panel} panel @param {Cell} cell
+ */
+function rangeOfResult(panel, cell) {
+  const outputs = [...cell.node.querySelectorAll('.jp-OutputArea-child')]
     .map((output) => output.getBoundingClientRect())
     .filter(({ height }) => height > 0);
   const last = outputs.at(-1);
+  if (!last) return undefined;
   // A verdict or an error comes last, and it matters more than a long log before it.
-  const endsWithResult = cell && ['execute_result', 'error'].includes(lastOutputTypeOf(cell));
-  const isFarDown = last && last.top - outputs[0].top > view.height / 2;
-  const first = endsWithResult && isFarDown ? last : outputs[0];
-  const { top = 0 } = first ?? panel.content.activeCell?.node.getBoundingClientRect() ?? {};
-  const bottom = endOfPrediction(panel, top + view.height) ?? last?.bottom;
-  if (bottom === undefined || (top >= view.top && bottom <= view.bottom)) return 0;
-  const room = Math.min(Math.max(view.height - (bottom - top), 0), CONTEXT_PX);
-  const toTop = top - room - view.top;
-  return top < view.top - 1 ? toTop : Math.min(toTop, bottom - view.bottom);
-}
-
-/** Returns where the selected cell ends, if it is a prediction whose options end above `limit`. @param {Panel} panel @param {number} limit */
-function endOfPrediction({ content: { activeCell: cell } }, limit) {
-  if (!cell || (endOfOptions(cell) ?? Infinity) > limit) return undefined;
-  return Math.min(cell.node.getBoundingClientRect().bottom, limit);
-}
-
-/** Returns where a cell's last option ends, if the cell is a prediction. @param {Cell} [cell] */
-function endOfOptions(cell) {
-  if (!cell?.model?.sharedModel.getSource().includes('**Right.**')) return undefined;
-  return lastBoxIn(cell, 'details')?.bottom;
-}
-
-/** Returns the place of the last matching block of a text cell. @param {Cell} cell @param {string} selector */
-function lastBoxIn({ node }, selector) {
-  const blocks = node.querySelectorAll(`.jp-RenderedMarkdown > ${selector}`);
-  return [...blocks].at(-1)?.getBoundingClientRect();
+  const endsWithResult = ['execute_result', 'error'].includes(lastOutputTypeOf(cell));
+  const hasLongLog = last.top - outputs[0].top > viewOf(panel).height / 2;
+  const first = endsWithResult && hasLongLog ? last : outputs[0];
+  return { top: first.top, bottom: last.bottom };
 }
 
 /** @param {Cell} cell */
