@@ -3,42 +3,80 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { withoutComments } from '../../../kernel/compiler/comments';
 import type { Grade } from '../../score';
-import { declares, EXERCISES, exercisesIn, questionsOf } from '../cells';
+import { type Cell, declares, EXERCISES, exercisesIn, questionsOf } from '../cells';
 import { parseNotebook, sourceOf } from '../read-notebook';
 import { isSolution } from './submission';
 
-/** Returns a warning for each copy with an answer that the graded file lacks, or a newer version of one that didn't pass. */
+/** Save Notebook As suggests the exercise's directory, and puts a bare name at the top of the course. */
+const SEARCHED_DIRECTORIES = ['exercises', '.'];
+
+/** The code of each attempted answer, by its question's id. */
+type Answers = Map<string, string>;
+
+/**
+ * Returns a warning for each copy that has a further answer to a question that didn't pass.
+ *
+ * @param course the directory of the learner's course
+ * @param graded the path of the graded notebook within `course`
+ */
 export function copyWarnings(course: string, graded: string, { questions }: Grade): string[] {
-  if (!EXERCISES.some(({ file }) => file === graded)) return [];
-  const original = readAnswers(path.join(course, graded));
-  const unpassed = questions.filter(({ result }) => result !== 'passed').map(({ id }) => id);
-  const files = ['exercises', '.']
-    .flatMap((folder) =>
-      readdirSync(path.join(course, folder)).map((name) => path.join(folder, name)),
-    )
-    .filter((file) => /^[^.].*\.ipynb$/.test(path.basename(file)) && !file.includes('.kept-'));
-  return files.flatMap((file) => {
-    const { code, savedAtMs } = readAnswers(path.join(course, file));
-    const isNewer = (id: string) => !original.code[id] || savedAtMs > original.savedAtMs;
-    const ids = unpassed.filter((id) => code[id] && code[id] !== original.code[id] && isNewer(id));
-    if (ids.length === 0) return [];
-    return `${file} has further answers (to ${ids.join(', ')}), but your grade counts only ${graded}. If you want those answers to count, copy them and any helpers that they use into ${graded}, save it, and grade it again.`;
+  const isOriginalExercise = EXERCISES.some(({ file }) => file === graded);
+  if (!isOriginalExercise) return [];
+
+  const gradedAnswers = readAnswers(path.join(course, graded));
+  const unpassedIds = questions.filter(({ result }) => result !== 'passed').map(({ id }) => id);
+  const notebooks = SEARCHED_DIRECTORIES.flatMap((directory) => listNotebooks(course, directory));
+  const savedAtMs = (file: string): number => statSync(path.join(course, file)).mtimeMs;
+  return notebooks.flatMap((copy) => {
+    const answers = readAnswers(path.join(course, copy));
+    const differs = (id: string): boolean =>
+      answers.has(id) && answers.get(id) !== gradedAnswers.get(id);
+    const isNewer = (id: string) => !gradedAnswers.has(id) || savedAtMs(copy) > savedAtMs(graded);
+    const ids = unpassedIds.filter(differs).filter(isNewer);
+    return ids.length > 0 ? [describeCopy(copy, graded, ids)] : [];
   });
 }
 
-/** Returns the code of each attempted answer by its question's id. A solution or a damaged file has none. */
-function readAnswers(file: string): { code: Record<string, string>; savedAtMs: number } {
+function describeCopy(copy: string, graded: string, ids: string[]): string {
+  return `${copy} has further answers (to ${ids.join(', ')}), but your grade counts only ${graded}. If you want those answers to count, copy them and any helpers that they use into ${graded}, save it, and grade it again.`;
+}
+
+/** Returns the paths, within `course`, of the notebooks that the learner has saved in a directory. */
+function listNotebooks(course: string, directory: string): string[] {
+  const names = readdirSync(path.join(course, directory));
+  return names.filter(isSavedByLearner).map((name) => path.join(directory, name));
+}
+
+function isSavedByLearner(name: string): boolean {
+  // Jupyter's temporary files are hidden, and the course makes backups, for example before a reset.
+  const isHidden = name.startsWith('.');
+  const isBackup = name.includes('.kept-');
+  return name.endsWith('.ipynb') && !isHidden && !isBackup;
+}
+
+function readAnswers(file: string): Answers {
   try {
     const notebook = parseNotebook(readFileSync(file));
-    const cells = notebook.cells.map((cell) => ({ type: cell.cell_type, source: sourceOf(cell) }));
-    const code: Record<string, string> = {};
-    const exercises = isSolution(notebook) ? [] : exercisesIn(cells);
-    for (const { id, answer } of exercises.flatMap(questionsOf)) {
-      const last = cells.findLast((cell) => cell.type === 'code' && declares(cell, answer));
-      if (last && !withoutComments(last.source).includes('notAttempted(')) code[id] = last.source;
-    }
-    return { code, savedAtMs: statSync(file).mtimeMs };
+    // A copy of a solution has our answers instead of the learner's.
+    if (isSolution(notebook)) return new Map();
+    return answersIn(
+      notebook.cells.map((cell) => ({ type: cell.cell_type, source: sourceOf(cell) })),
+    );
   } catch {
-    return { code: {}, savedAtMs: 0 };
+    return new Map(); // A damaged file mustn't fail the grade of another file.
   }
+}
+
+function answersIn(cells: Cell[]): Answers {
+  const answers: Answers = new Map();
+  for (const { id, answer } of exercisesIn(cells).flatMap(questionsOf)) {
+    // As in a grade, the last definition counts.
+    const definition = cells.findLast((cell) => cell.type === 'code' && declares(cell, answer));
+    if (definition && !isStub(definition)) answers.set(id, definition.source);
+  }
+  return answers;
+}
+
+function isStub({ source }: Cell): boolean {
+  return withoutComments(source).includes('notAttempted(');
 }

@@ -14,6 +14,13 @@ import { warnOfOldNode } from './newer-node';
 import type { CellOutcome, Job, Judgement } from './protocol';
 import { supervise, type TimeBudget } from './supervise';
 
+interface JudgedNotebook {
+  /** The verdict for each question, by the question's id. */
+  verdicts: Record<string, Explained>;
+  /** Says why some right answers may not have passed. */
+  warning?: string;
+}
+
 /**
  * Runs cells in a separate process, and judges the answers there. If a cell or a check crashes the
  * process or hangs, everything else is run again without it.
@@ -21,7 +28,6 @@ import { supervise, type TimeBudget } from './supervise';
  * @param notebook the cells, where a string stands for a code cell
  * @param directory the directory against which the cells' relative imports are resolved
  * @param limitMs how long a cell or a check may take
- * @returns a verdict for each question's id, and a warning if some passes may be missing
  * @throws if the notebook as a whole can't be graded
  */
 export async function judgeCells(
@@ -30,7 +36,7 @@ export async function judgeCells(
   directory: string,
   limitMs = 120_000,
   signal?: AbortSignal,
-): Promise<{ verdicts: Record<string, Explained>; warning?: string }> {
+): Promise<JudgedNotebook> {
   const cells = notebook.map((cell) =>
     typeof cell === 'string' ? { type: 'code', source: cell } : cell,
   );
@@ -45,11 +51,7 @@ export async function judgeCells(
   // process, from which only passes count, so they can't cost an answer its points.
   const all = withOutcomes(cells, outcomes);
   const mistyped = all.filter(({ hasTypeError }) => hasTypeError);
-  const oldNode = warnOfOldNode(all.filter(({ type }) => type === 'code'));
-  const hasFailure = (): boolean =>
-    Object.values(verdicts).some(({ result }) => result === 'failed');
-  const withWarning = () => ({ verdicts, ...(oldNode && hasFailure() && { warning: oldNode }) });
-  if (mistyped.length === 0) return withWarning();
+  if (mistyped.length === 0) return withNodeWarning(verdicts, all);
   const rest = asked.filter(({ id }) => verdicts[id].result !== 'passed');
   const second = await runAndJudge({ ...job, ignoresTypes: true }, cells, rest, budget).catch(
     (error: Error) => error,
@@ -65,7 +67,16 @@ export async function judgeCells(
     const note = `Your answer behaves correctly, so it earns its points. However, the grader, whose types can be stricter than your editor's, found a type error. ${describeRootCause(cell, all)} ${verdict.note ?? ''}`;
     verdicts[id] = { ...verdict, note: note.trim() };
   }
-  return withWarning();
+  return withNodeWarning(verdicts, all);
+}
+
+/** Adds a warning if an answer may have failed only because the grader's Node is too old. */
+function withNodeWarning(verdicts: Record<string, Explained>, cells: RunCell[]): JudgedNotebook {
+  // If no answer has failed, a missing feature has cost no points, so a warning would mislead.
+  const hasFailure = Object.values(verdicts).some(({ result }) => result === 'failed');
+  if (!hasFailure) return { verdicts };
+  const warning = warnOfOldNode(cells.filter(({ type }) => type === 'code'));
+  return warning ? { verdicts, warning } : { verdicts };
 }
 
 async function runAndJudge(

@@ -3,32 +3,65 @@ import get from 'lodash/get';
 import assert from 'node:assert';
 import { withoutComments } from '../../../kernel/compiler/comments';
 
-const HELPER = '(drop|every|filter|find|flatMap|forEach|map|reduce|some|take|toArray)';
-/** Each pattern finds the uses of some additions since Node 20, and its key is one of those additions. */
-const USES: Record<string, RegExp> = {
-  'Array.fromAsync': /\bArray\.fromAsync\b/,
-  'assert.partialDeepStrictEqual': /\bpartialDeepStrictEqual\b/,
-  // If the iterator is in a variable, only the type error shows what it is.
-  Iterator: RegExp(`\\.(keys|values|entries)\\(\\)\\s*\\.${HELPER}\\b|${HELPER}(?=' .*Iterator<)`),
-  'Map.prototype.getOrInsert': /(?<!\bthis)\.getOrInsert(Computed)?\b/,
-  'Object.groupBy': /\b(Map|Object)\.groupBy\b/,
-  'Promise.try': /\bPromise\.try\b/,
-  'Promise.withResolvers': /\bPromise\.withResolvers\b/,
-  'Set.prototype.union': /(?<!_|lodash)\.(union|intersection|difference|isSu\w+setOf)(?=\()/,
-};
+/** An addition since Node 20, or a group of additions that arrived in the same version. */
+interface Feature {
+  /** A Node has the feature if this path exists among its globals. */
+  path: string;
+  /** Matches a use of the feature, in a cell's code or in its error. */
+  usage: RegExp;
+}
 
-/** Returns a warning if a cell uses a feature that this Node lacks. It reads the code, because an answer may catch the error. */
-export function warnOfOldNode(
-  cells: { source: string; error?: string; place(): string }[],
-  globals: object = { __proto__: globalThis, assert },
-): string | undefined {
-  for (const [feature, pattern] of Object.entries(USES)) {
-    if (get(globals, feature)) continue;
-    for (const { source, error = '', place } of cells) {
-      const use = pattern.exec(`${withoutComments(source)}\n${error}`)?.[0].replace(/\s/g, '');
+interface CodeCell {
+  source: string;
+  error?: string;
+  /** Returns the cell's name for a message, such as "1st code cell under 1.2". */
+  place(): string;
+}
+
+const ITERATOR_HELPER = '(drop|every|filter|find|flatMap|forEach|map|reduce|some|take|toArray)';
+/** Arrays have methods with the same names, so this requires an iterator, as in `.values().some`. */
+const HELPER_IN_CODE = String.raw`\.(keys|values|entries)\(\)\s*\.${ITERATOR_HELPER}\b`;
+/** If the iterator is in a variable, only the type error shows that it is an iterator. */
+const HELPER_IN_ERROR = `${ITERATOR_HELPER}(?=' .*Iterator<)`;
+
+const SET_METHOD = '(union|intersection|difference|isSubsetOf|isSupersetOf)';
+
+const FEATURES: Feature[] = [
+  { path: 'Array.fromAsync', usage: /\bArray\.fromAsync\b/ },
+  { path: 'assert.partialDeepStrictEqual', usage: /\bpartialDeepStrictEqual\b/ },
+  { path: 'Iterator', usage: RegExp(`${HELPER_IN_CODE}|${HELPER_IN_ERROR}`) },
+  // `this.getOrInsert` is a method that the student has written.
+  { path: 'Map.prototype.getOrInsert', usage: /(?<!\bthis)\.getOrInsert(Computed)?\b/ },
+  { path: 'Object.groupBy', usage: /\b(Map|Object)\.groupBy\b/ },
+  { path: 'Promise.try', usage: /\bPromise\.try\b/ },
+  { path: 'Promise.withResolvers', usage: /\bPromise\.withResolvers\b/ },
+  // lodash has functions with some of these names, and they work on every Node.
+  { path: 'Set.prototype.union', usage: RegExp(String.raw`(?<!_|lodash)\.${SET_METHOD}(?=\()`) },
+];
+
+/** `assert` is a module, but it is added to the globals so that a feature's path can name it. */
+const GLOBALS = { __proto__: globalThis, assert };
+
+/**
+ * Returns a warning if a cell uses a feature that this Node lacks.
+ *
+ * @param globals lets a test stand in for another version of Node
+ */
+export function warnOfOldNode(cells: CodeCell[], globals: object = GLOBALS): string | undefined {
+  const missingFeatures = FEATURES.filter(({ path }) => !get(globals, path));
+  for (const feature of missingFeatures) {
+    for (const cell of cells) {
+      const use = findUse(feature, cell);
       if (!use) continue;
-      return `this grade may be too low, because the ${place()} uses \`${use}\`, which the grader's Node ${process.versions.node} doesn't have. Grade the notebook on Node 26, or rewrite that code`;
+      return `this grade may be too low, because the ${cell.place()} uses \`${use}\`, which the grader's Node ${process.versions.node} doesn't have. Grade the notebook on Node 26, or rewrite that code`;
     }
   }
   return undefined;
+}
+
+/** Returns the text with which a cell uses a feature, on one line. */
+function findUse({ usage }: Feature, { source, error = '' }: CodeCell): string | undefined {
+  // The error alone isn't enough, because an answer may catch it.
+  const match = usage.exec(withoutComments(source)) ?? usage.exec(error);
+  return match?.[0].replace(/\s/g, '');
 }
