@@ -1,8 +1,9 @@
 """Runs lessons and solutions, writes their outputs into them, and generates the exercises from the solutions.
+It also generates check-lines.json, which records the code that the course provides in the learner's cells.
 
 npm run make              everything
 npm run make -- 03 1      lesson 03 and exercise 1
-npm run make -- --check   writes nothing, and fails where a committed notebook isn't what a fresh run gives
+npm run make -- --check   writes nothing, and fails where a committed notebook or check-lines.json is out of date
 """
 
 import argparse
@@ -11,12 +12,15 @@ import difflib
 import os
 import sys
 import time
+from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
 import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError, DeadKernelError
 
+from check_lines import CHECK_LINES, find_changed_entries, save_entries
 from exercise import exercise_of, without_marks
 from needs import prepare_programs, reason_not_to_run, reason_to_skip
 from notebooks import committed, find, is_unedited, read_notebook, replace_keeping_copy, stamped, text_of, write
@@ -34,13 +38,15 @@ async def main() -> int:
     mode.add_argument("--check", action="store_true", help="compare instead of writing")
     mode.add_argument("--to", metavar="DIR", help="run nothing, and write the exercises into DIR")
     mode.add_argument("--solved", metavar="DIR", help="the same, with the answers filled in")
-    parser.add_argument("--lessons", action="store_true", help="leave exercises/ alone; check files as they're saved")
+    parser.add_argument("--lessons", action="store_true", help="generate no other files; check files as they're saved")
     args = parser.parse_args()
     entries = find(args.numbers)
     if folder := args.to or args.solved:
         return export(entries, Path(os.environ.get("INIT_CWD", ""), folder), solved=bool(args.solved))
 
     read = committed if args.check and not args.lessons else saved
+    # The table comes first, because a kernel with an old table would report a renamed check as missing.
+    is_table_ok = args.lessons or make_check_lines(entries, read, only_check=args.check)
     missing = prepare_programs(entries)
     skipped = []
     written = []
@@ -72,10 +78,31 @@ async def main() -> int:
             return mark
 
     results = await asyncio.gather(*map(make, entries))
+    if not is_table_ok:
+        results.append("✗")
     if written:
         record_shipped(written)
     print(*skipped, f"{results.count('✓')} passed, {results.count('✗')} failed, {results.count('-')} skipped", sep="")
     return 1 if "✗" in results else 0
+
+
+def make_check_lines(entries: list[dict], read: Callable[[Path], str | None], only_check: bool) -> bool:
+    """Updates check-lines.json unless `only_check` is set, and returns whether it now agrees with these notebooks."""
+    notebooks = []
+    for entry in entries:
+        with suppress(*UNREADABLE):  # The notebook's own run reports the fault.
+            notebook = parse(read(source_of(entry)))
+            # An exercise is made from its solution, because its own file may have a learner's answers.
+            notebooks.append(exercise_of(notebook) if "solution" in entry else notebook)
+    changed = find_changed_entries(notebooks)
+    if not changed:
+        return True
+    if only_check:
+        print(f"✗ {CHECK_LINES} is out of date for {', '.join(changed)}. Run `npm run make`, and `git add` its results.")
+        return False
+    save_entries(changed)
+    print(f"{CHECK_LINES} was updated for {', '.join(changed)}.", flush=True)
+    return True
 
 
 async def fresh(entry: dict, notebook, missing: dict[str, str], with_exercise: bool) -> dict[Path, str]:

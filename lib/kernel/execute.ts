@@ -225,8 +225,12 @@ export class Executor {
 
   #explainMissingCheck(cell: CellRequest): void {
     const { cellId = '', source } = cell;
-    const notice = describeMissingCheck(cellId, source, () => this.#notebookOf(cell)?.code);
-    if (notice) this.#showNotice(cell.notebook ? notice : `${notice}\n\n${SAVE_IF_MOVED}`);
+    const advice = describeMissingCheck(cellId, source, () => this.#notebookOf(cell)?.code);
+    if (!advice) return;
+    const paragraphs = [advice.text];
+    if (advice.code) paragraphs.push(['```ts', advice.code, '```'].join('\n'));
+    if (!cell.notebook) paragraphs.push(SAVE_IF_MOVED);
+    this.#showNotice(paragraphs.join('\n\n'));
   }
 
   #explainHiddenCheck(source: string): void {

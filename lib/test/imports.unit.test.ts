@@ -64,6 +64,7 @@ const SHARED_WITH_PAGES = [
   'kernel/notebook/ignored-redefinitions.ts',
   'kernel/notebook/missing-check.ts',
   'kernel/notebook/origin.ts',
+  'kernel/notebook/provided-code.ts',
   'kernel/protocol/messages.ts',
   'kernel/protocol/output-limit.ts',
 ];

@@ -64,7 +64,7 @@ export const COMMANDS = {
 
   /** Runs the notebooks, saves their outputs, and generates the exercises from the solutions. */
   make: { argv: MAKE, needs: 'jupyter' },
-  /** Does the same as `make`, but leaves the exercises alone. */
+  /** Does the same as `make`, but leaves the exercises and check-lines.json alone. */
   lessons: { argv: [...MAKE, '--lessons'], needs: 'jupyter' },
   /** Installs the course for all users of a machine. It runs the set-up itself, after its checks. */
   share: { argv: ['node', `${SOURCE}/commands/share.mjs`], needs: 'nothing' },

@@ -1,12 +1,25 @@
 // Recognises the edits after which a check gives no verdict.
 import { withoutComments } from '../compiler/comments';
 import { wordsOf } from '../compiler/names';
-import checkLines from './check-lines.json';
+import {
+  type Check,
+  defines,
+  findLostCode,
+  type LostCode,
+  PROVIDED,
+  type ProvidedCode,
+} from './provided-code';
 
-/** By a cell's id, the line that calls its check, followed by the imports and definitions that the course provides there. */
-const CHECKS: Record<string, string[]> = checkLines;
-const DEFINITION =
-  /\bimport\s[^'"]*|^(?:export )?(?:async )?(?:const|let|function|type|interface) \w+/gm;
+/** Advice that the kernel and the pages each display in their own way. */
+export interface Advice {
+  /** A paragraph of Markdown. */
+  text: string;
+  /** Code for the learner to copy, which is displayed below the text. */
+  code?: string;
+}
+
+const CHECK_IS_MISSING =
+  "Your answer isn't checked, because this cell's check is missing or commented out.";
 
 const UNCOMMENT_PUZZLE =
   "Your design isn't checked, because the call to `findTheRace` is commented out. Uncomment that call, and run the cell again.";
@@ -19,7 +32,6 @@ export const RENAME_CHECK =
 
 /**
  * Says how to restore a cell's check, if the check is missing or commented out and no other cell calls it.
- * The advice is Markdown, and may end with a code block.
  *
  * @param readNotebook returns the code of all cells by their ids, which may lack the latest edits
  */
@@ -27,61 +39,64 @@ export function describeMissingCheck(
   cellId: string,
   source: string,
   readNotebook?: () => Map<string, string> | undefined,
-): string | undefined {
-  const code = withoutComments(source);
-  if (source.includes('findTheRace(') && !code.includes('findTheRace(')) return UNCOMMENT_PUZZLE;
-  const [call, ...provided] =
-    CHECKS[cellId] ?? Object.values(CHECKS).find(([each]) => source.includes(each)) ?? [];
-  if (!call || hasCall(code, call)) return undefined;
+): Advice | undefined {
+  const cell = withoutComments(source);
+  const isPuzzleCommentedOut = source.includes('findTheRace(') && !cell.includes('findTheRace(');
+  if (isPuzzleCommentedOut) return { text: UNCOMMENT_PUZZLE };
 
-  // If only the call is gone, it may be in a cell that isn't saved yet, so this cell's saved code counts.
-  const mayHaveMoved = defines(code, call.split(/\W/)[1]) && !hasCall(source, call);
-  const others = [...(readNotebook?.() ?? [])].filter(([id]) => id !== cellId || mayHaveMoved);
-  const all = [code, ...others.map(([, each]) => withoutComments(each))].join('\n');
-  if (hasCall(all, call)) return undefined;
+  const isCourseCell = cellId in PROVIDED;
+  const provided = isCourseCell ? PROVIDED[cellId] : findOriginalOfCopy(source);
+  if (!provided || calls(cell, provided.check)) return undefined;
+  const { check } = provided;
 
-  // An exercise imports `check` in its first cell, whereas a task has its own imports.
-  const scope = checksQuestion(call) ? all : code;
-  const imports = provided.filter((each) => each.startsWith('import '));
-  const ending = [call];
-  const isMissing = (name: string, within = scope): boolean =>
-    wordsOf([code, ...ending].map(withoutComments).join('\n')).has(name) && !defines(within, name);
-  // A definition may use the definitions above it, so the last one is considered first.
-  for (const each of provided.slice(imports.length).reverse()) {
-    if (isMissing(each.split(' ')[1], all)) ending.unshift(each);
-  }
-  const missing = imports.flatMap((line) => narrowImport(line, isMissing) ?? []).join(' ');
-  const addImports = missing && `\`${missing}\` as its first line, and `;
-  const addEnding =
-    ending.length > 1
-      ? `this code at its end:\n\n\`\`\`ts\n${ending.join('\n\n')}\n\`\`\``
-      : `\`${call}\` as its last line.`;
+  const savedCells = new Map(readNotebook?.());
+  // A moved call may be in a cell that isn't saved yet, and then only this cell's saved code has it.
+  if (!mayHaveMoved(check, source)) savedCells.delete(cellId);
+  const notebook = [source, ...savedCells.values()].map(withoutComments).join('\n');
+  if (calls(notebook, check)) return undefined;
+
+  const lost = findLostCode(provided, wordsOf(`${cell}\n${check.line}`), { cell, notebook });
+  const { text, code } = adviceToRestore(check, lost);
+  const sentences = [CHECK_IS_MISSING];
   // A second definition that stayed in a question's check would override the answer above it.
-  const clear = checksQuestion(call) && cellId in CHECKS && code.trim() ? adviceToClear(call) : '';
-  return `Your answer isn't checked, because this cell's check is missing or commented out. ${clear}Run this cell again with ${addImports}${addEnding}`;
+  const isTypedOver = isCourseCell && cell.trim() !== '';
+  if (check.question && isTypedOver) sentences.push(adviceToMoveAnswer(check.question.answer));
+  return { text: [...sentences, text].join(' '), code };
+}
+
+/** A learner's copy of a cell has a new id, so we recognise it by its check, even in a comment. */
+function findOriginalOfCopy(source: string): ProvidedCode | undefined {
+  return Object.values(PROVIDED).find(({ check }) => source.includes(check.line));
+}
+
+/** Returns whether some code calls a check, with any answer, spacing and quotation marks. */
+function calls(code: string, { callee, question }: Check): boolean {
+  const normalised = code.replace(/\s/g, '').replace(/["`]/g, "'");
+  return normalised.includes(question ? `${callee}('${question.id}'` : `${callee}(`);
+}
+
+/** A learner who moves a call to another cell leaves its import behind, whereas a paste removes both. */
+function mayHaveMoved(check: Check, source: string): boolean {
+  const isStillImported = defines(withoutComments(source), check.callee);
+  const isCommentedOut = calls(source, check);
+  return isStillImported && !isCommentedOut;
+}
+
+function adviceToRestore({ line }: Check, { imports, definitions }: LostCode): Advice {
+  const firstLine = imports.length > 0 ? `\`${imports.join(' ')}\` as its first line, and ` : '';
+  if (definitions.length === 0) {
+    return { text: `Run this cell again with ${firstLine}\`${line}\` as its last line.` };
+  }
+  return {
+    text: `Run this cell again with ${firstLine}this code at its end:`,
+    code: [...definitions, line].join('\n\n'),
+  };
 }
 
 /** The answer's own cell may also define types that the answer needs, so they have to stay. */
-function adviceToClear(call: string): string {
-  const [answer] = /\w+(?=\)$)/.exec(call)!;
-  return `If you typed an answer here, move it to the answer's own cell, where it replaces only the definition of \`${answer}\`. Delete anything else here. `;
+function adviceToMoveAnswer(answer: string): string {
+  return `If you typed an answer here, move it to the answer's own cell, where it replaces only the definition of \`${answer}\`. Delete anything else here.`;
 }
-
-/** Returns an import with only the wanted names, because importing a name twice is an error. */
-function narrowImport(line: string, isWanted: (name: string) => boolean): string | undefined {
-  const [start, list, end] = line.split(/ [{}] /);
-  const wanted = list.split(', ').filter((each) => isWanted(each.split(' ').at(-1)!));
-  return wanted.length > 0 ? `${start} { ${wanted.join(', ')} } ${end}` : undefined;
-}
-
-/** Returns whether some code calls the same check as `call` does, with any answer. */
-function hasCall(code: string, call: string): boolean {
-  const [start] = /\w+\(('.*')?/.exec(call)!;
-  return code.replace(/\s/g, '').replace(/["`]/g, "'").includes(start);
-}
-
-const defines = (code: string, name: string): boolean =>
-  wordsOf(code.match(DEFINITION)?.join() ?? '').has(name);
 
 /** Returns whether a cell is the check of an exercise's question. */
 export const checksQuestion = (source: string): boolean => /^await check\('\d+\.\d+'/.test(source);

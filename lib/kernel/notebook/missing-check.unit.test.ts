@@ -73,21 +73,23 @@ test(
       const others = all.filter((each) => each !== own);
       const notice = describeMissingCheck(id, `${own.text}\n[${others.map(({ name }) => name)}]`)!;
       for (const { name, text } of others)
-        assert.ok(notice.includes(text), `check-lines.json needs ${name} in ${id}.`);
+        assert.ok(notice.code?.includes(text), `check-lines.json needs ${name} in ${id}.`);
     }
   },
 );
 
 test('the notice repeats only the definitions that the cell needs and lacks', () => {
   const namesFor = (source: string) =>
-    describeMissingCheck('ts-challenge-lease-lock', source)!.match(/(?<=^(type|interface) )\w+/gm);
+    describeMissingCheck('ts-challenge-lease-lock', source)!.code?.match(
+      /(?<=^(type|interface) )\w+/gm,
+    );
   const answer = 'const leaseLock = { acquire(store: LockStore) {} };';
   assert.deepEqual(namesFor(answer), ['LockRecord', 'LockStore']);
   assert.deepEqual(namesFor(`export type LockRecord = {};\n${answer}`), ['LockStore']);
-  assert.equal(namesFor(`interface LockStore {}\n${answer}`), null);
-  assert.equal(namesFor('const leaseLock = {}; // LockStore'), null);
+  assert.equal(namesFor(`interface LockStore {}\n${answer}`), undefined);
+  assert.equal(namesFor('const leaseLock = {}; // LockStore'), undefined);
   const notebook = () => new Map([['mine', "const loginReview = { decision: 'approve' };"]]);
-  assert.doesNotMatch(describeMissingCheck('ts-task-login', '', notebook)!, /const loginReview/);
+  assert.equal(describeMissingCheck('ts-task-login', '', notebook)!.code, undefined);
 });
 
 test('a check is recognised with other spaces and quotation marks', () => {
@@ -99,7 +101,7 @@ test('a check is recognised with other spaces and quotation marks', () => {
     assert.equal(describeMissingCheck('ts-check-1-5-myordering', `await ${call}`), undefined, call);
   }
   assert.match(
-    describeMissingCheck('ts-check-1-5-myordering', 'await check("1.6", a)')!,
+    describeMissingCheck('ts-check-1-5-myordering', 'await check("1.6", a)')!.text,
     /missing/,
   );
 });

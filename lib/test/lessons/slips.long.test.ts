@@ -122,7 +122,8 @@ for (const entry of withAnswers) {
 
         // The pages give the same notice, but a question's check can't be edited there.
         if (moved) continue;
-        assert.equal(describeMissingCheck(id, pasted), notice);
+        const onPage = describeMissingCheck(id, pasted)!;
+        assert.ok(notice.includes(onPage.text) && notice.includes(onPage.code ?? ''), id);
         assert.deepEqual(errorsOnPage(codeOf(entry), id, check), [], id);
       }
     }

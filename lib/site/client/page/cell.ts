@@ -110,9 +110,9 @@ export class Cell {
   showIfUnchecked(outcome: Outcome): boolean {
     const advice = describeMissingCheck(this.section.id, this.source);
     if (!advice) return false;
-    const [text, code] = advice.split(/\s*```(?:ts\n)?/);
-    const listing = code ? element('pre', {}, code).outerHTML : '';
-    this.show({ ...outcome, html: drawProse(`? ${text}`) + listing + outcome.html });
+    const paragraph = drawProse(`? ${advice.text}`);
+    const listing = advice.code ? element('pre', {}, advice.code).outerHTML : '';
+    this.show({ ...outcome, html: paragraph + listing + outcome.html });
     return true;
   }
 
