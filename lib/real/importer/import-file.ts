@@ -73,22 +73,45 @@ export type Import = (pod: PodContext, store: number, file: PriceFile) => Promis
 
 /**
  * Imports a price file, and returns how the import ended. It acquires the store's lock, writes the
- * prices in two batches, publishes them, and releases the lock.
+ * prices in two batches, publishes them, and releases the lock, even after an error.
  */
 export async function importFile(
-  { name, db, metrics, now, at, log }: PodContext,
+  pod: PodContext,
   store: number,
-  { file, upload, prices }: PriceFile,
+  file: PriceFile,
 ): Promise<Outcome> {
+  const { name, db, metrics, now, at, log } = pod;
   const askedAt = now();
   const acquire = `SELECT acquire_import($1, $2, '30 seconds', $3) AS token`;
   const [{ token }] = await db.query(acquire, [store, name, askedAt]);
   metrics.lease_acquisition_seconds = (now().getTime() - askedAt.getTime()) / 1000;
   if (token === null) return 'held';
-  await log({ did: 'acquire', token });
-  await at('after-acquire');
 
-  let answer = '';
+  let outcome: Outcome;
+  try {
+    await log({ did: 'acquire', token });
+    await at('after-acquire');
+    outcome = await writePrices(pod, store, token, file);
+    await at('before-release');
+  } catch (error) {
+    // If the release fails too, the lease will expire, and the caller needs to see the first error.
+    await release(pod, store, token).catch(() => {});
+    throw error;
+  }
+  await release(pod, store, token);
+
+  if (outcome === 'fencedOut') metrics.fenced_write_rejected_total += 1;
+  if (outcome === 'imported') metrics.imports_total += 1;
+  return outcome;
+}
+
+/** Writes both batches and publishes them, but stops at the first write that is rejected. */
+async function writePrices(
+  { db, at, log }: PodContext,
+  store: number,
+  token: bigint,
+  { file, upload, prices }: PriceFile,
+): Promise<Outcome> {
   const products = Object.entries(prices);
   const writes = {
     'batch 1': Object.fromEntries(products.slice(0, 2)),
@@ -99,19 +122,16 @@ export async function importFile(
     if (did === 'batch 2') await at('between-batches');
     await at('before-write');
     const write = 'SELECT write_prices($1, $2, $3, $4, $5) AS answer';
-    [{ answer }] = await db.query(write, [store, token, upload, file, batch]);
+    const [{ answer }] = await db.query(write, [store, token, upload, file, batch]);
     await log({ did, token, answer });
-    if (answer !== 'accepted') break;
+    if (answer !== 'accepted') return answer;
   }
-  await at('before-release');
-  const [{ released }] = await db.query('SELECT release_import($1, $2) AS released', [
-    store,
-    token,
-  ]);
-  if (released) await log({ did: 'release', token });
-
-  if (answer === 'fencedOut') metrics.fenced_write_rejected_total += 1;
-  if (answer !== 'accepted') return answer as Outcome;
-  metrics.imports_total += 1;
   return 'imported';
+}
+
+/** Releases the lock, unless another pod has acquired it since this token was issued. */
+async function release({ db, log }: PodContext, store: number, token: bigint): Promise<void> {
+  const sql = 'SELECT release_import($1, $2) AS released';
+  const [{ released }] = await db.query(sql, [store, token]);
+  if (released) await log({ did: 'release', token });
 }

@@ -63,17 +63,24 @@ export const brokenImporters = {
     sql: { [tokenRule]: 'false', ...noFileRule },
     async import(pod, ...what) {
       let token = 0n;
+      let hasExpired = false;
       const log: PodContext['log'] = (event) => {
         token = event.token;
         return pod.log(event);
       };
       const lease = 'SELECT FROM import_lock WHERE token = $1 AND expires_at > clock_timestamp()';
       const at: PodContext['at'] = async (point) => {
-        const isChecked = point === 'before-write';
-        if (isChecked && (await pod.db.query(lease, [token])).length === 0) throw 'over';
+        if (point === 'before-write')
+          hasExpired = (await pod.db.query(lease, [token])).length === 0;
+        if (hasExpired) throw 'over';
         await pod.at(point);
       };
-      return importFile({ ...pod, at, log }, ...what).catch((reason) => {
+      // Once its lease has expired, this pod sends nothing more, not even a release. A learner's
+      // test can see a release in the pod's events and the lock's row, so it could change a verdict.
+      const db: PodContext['db'] = {
+        query: (sql, values) => (hasExpired ? Promise.reject('over') : pod.db.query(sql, values)),
+      };
+      return importFile({ ...pod, db, at, log }, ...what).catch((reason) => {
         if (reason !== 'over') throw reason;
         pod.metrics.fenced_write_rejected_total += 1;
         return 'fencedOut';
