@@ -1,7 +1,11 @@
-const STRING_OR_COMMENT = /'[^'\n]*'|"[^"\n]*"|`[^`]*`|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+// Strings are matched too, so that the slashes in 'redis://host' don't begin a comment.
+const STRING = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/;
+const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/;
+const STRING_OR_COMMENT = new RegExp(`${STRING.source}|${COMMENT.source}`, 'g');
 
 /**
  * Removes the comments from code, but keeps their line breaks so that line numbers stay the same.
+ * The extension's `code.mjs` has a copy of this function, and `shared-rules.unit.test.ts` tests both.
  */
 export function withoutComments(source: string): string {
   return source.replace(STRING_OR_COMMENT, (text) =>

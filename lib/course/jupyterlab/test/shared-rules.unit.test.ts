@@ -1,10 +1,14 @@
 // The extension can't import the kernel's code, so these tables test both copies of each shared rule.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { withoutComments } from '../../../kernel/compiler/comments';
 import { factsOf } from '../../../kernel/notebook/cell-facts';
 import { isAddedCell } from '../../../kernel/notebook/cell-graph';
 import { needsShipped, NOTEBOOKS, shipped } from '../../../test/shipped';
-import { defines } from '../lease-lab/common/code.mjs';
+import {
+  defines,
+  withoutComments as withoutCommentsInExtension,
+} from '../lease-lab/common/code.mjs';
 import { withoutAddedCells } from '../lease-lab/common/notebooks.mjs';
 
 const isAddedInBoth = (id: string) => [isAddedCell(id), withoutAddedCells([{ id }]).length === 0];
@@ -57,5 +61,26 @@ for (const source of [...DEFINING, ...NOT_DEFINING]) {
   test(`${JSON.stringify(source)} ${expected ? 'defines' : "doesn't define"} its name`, () => {
     const inKernel = factsOf(source).definitions.some(({ name }) => name === 'mine');
     assert.deepEqual([inKernel, defines(source, 'mine')], [expected, expected]);
+  });
+}
+
+const COMMENTS: [source: string, expected: string][] = [
+  ['a // note\nb', 'a \nb'],
+  ['a /* one\ntwo */ b', 'a \n b'],
+  ['a /* unfinished', 'a '],
+  ["// It's a note.\nf('a')", "\nf('a')"],
+  ["'unfinished\na // it's", "'unfinished\na "],
+  ['`one\n// two`', '`one\n// two`'],
+];
+for (const quote of ["'", '"', '`']) {
+  for (const content of ['redis://a', '/* a */', `A\\${quote}s`, `\\${quote} // a`, 'a\\\\']) {
+    const text = quote + content + quote;
+    COMMENTS.push([`${text}// B${quote}s note`, text]);
+  }
+}
+for (const [source, expected] of COMMENTS) {
+  test(`without its comments, ${JSON.stringify(source)} is ${JSON.stringify(expected)}`, () => {
+    assert.equal(withoutComments(source), expected);
+    assert.equal(withoutCommentsInExtension(source), expected);
   });
 }

@@ -7,7 +7,10 @@
  * @property {string} [argument] the variable that is passed to a question's check, unless that check is given a value directly
  */
 
-const STRING_OR_COMMENT = /'(?:\\.|[^'\n])*'|"(?:\\.|[^"\n])*"|`[^`]*`|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
+// Strings are matched too, so that the slashes in 'redis://host' don't begin a comment.
+const STRING = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/;
+const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/;
+const STRING_OR_COMMENT = new RegExp(`${STRING.source}|${COMMENT.source}`, 'g');
 
 const QUESTION =
   /\bcheck\(\s*['"`](\d+\.\d+)['"`]\s*,\s*(?:([\w$]+)\s*(?:[,)!]|as\b|satisfies\b))?/;
@@ -15,9 +18,16 @@ const TASK = /\bawait\s+(?:\w+\.)?(check[A-Z]\w*)\(\s*([\w$]+)?/;
 const PUZZLE = /\bpuzzles\.(\w+)\(/;
 const CALL = new RegExp([QUESTION, TASK, PUZZLE].map(({ source }) => source).join('|'), 'g');
 
-/** @param {string} code */
+/**
+ * Removes the comments from code, but keeps their line breaks. This is a copy of the function in the
+ * kernel's `comments.ts`, which the extension can't import. `shared-rules.unit.test.ts` tests both.
+ *
+ * @param {string} code
+ */
 export function withoutComments(code) {
-  return code.replace(STRING_OR_COMMENT, (text) => (text.startsWith('/') ? '' : text));
+  return code.replace(STRING_OR_COMMENT, (text) =>
+    text.startsWith('/') ? text.replace(/.+/g, '') : text,
+  );
 }
 
 /** @param {string} code */
