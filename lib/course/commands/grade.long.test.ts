@@ -190,7 +190,7 @@ test('every format warns of an answer that needs a newer Node, exactly if it los
   assert.equal(runGrade(unused, ['--json', 'a.ipynb']).rows()[0].warning, undefined);
 });
 
-test("a learner's own grade names a copy with further answers, but a teacher's doesn't", (t) => {
+test("a learner's own grade names a copy with different answers, but a teacher's doesn't", (t) => {
   const { course, command } = courseWith(t, {
     [EXERCISES[0].file]: exercise1(),
     'exercises/ann.ipynb': exercise1("const refutation = 'AAAPBBBBA';"),
@@ -203,7 +203,7 @@ test("a learner's own grade names a copy with further answers, but a teacher's d
     for (const directory of [course, path.join(course, 'exercises')].slice(0, count + 1)) {
       const { stderr } = runGrade(directory, [...args], { command });
       assert.equal(
-        stderr.split('ann.ipynb has further answers (to 1.7)').length - 1,
+        stderr.split('ann.ipynb has different answers (to 1.7)').length - 1,
         count,
         stderr,
       );

@@ -37,12 +37,12 @@ test('a solution grades the exercise beside it, also where the library is elsewh
   assert.match((await gradeExercise('1')).text, /2 of 10 points/);
 });
 
-test('a grade names a copy with further answers, and still counts only the original', async (t) => {
+test('a grade names a copy with different answers, and still counts only the original', async (t) => {
   const copy = path.join(enterWorkingCopy(t, exercise1()), '../ann.ipynb');
   writeFileSync(copy, exercise1("const refutation = 'AAAPBBBBA';"));
   assert.match(
     (await gradeExercise('1')).text,
-    /^Warning: .*ann\.ipynb has further answers[^]*2 of 10/,
+    /^Warning: .*ann\.ipynb has different answers[^]*2 of 10/,
   );
 });
 

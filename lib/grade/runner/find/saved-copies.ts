@@ -4,8 +4,9 @@ import path from 'node:path';
 import { withoutComments } from '../../../kernel/compiler/comments';
 import type { Grade } from '../../score';
 import { type Cell, declares, EXERCISES, exercisesIn, questionsOf } from '../cells';
-import { parseNotebook, sourceOf } from '../read-notebook';
-import { isSolution } from './submission';
+import { LIMITS } from '../limits';
+import { type Notebook, sourceOf } from '../read-notebook';
+import { isSolution, parseWithinLimit } from './submission';
 
 /** Save Notebook As suggests the exercise's directory, and puts a bare name at the top of the course. */
 const SEARCHED_DIRECTORIES = ['exercises', '.'];
@@ -14,7 +15,8 @@ const SEARCHED_DIRECTORIES = ['exercises', '.'];
 type Answers = Map<string, string>;
 
 /**
- * Returns a warning for each copy that has a further answer to a question that didn't pass.
+ * Returns a warning for each copy that has a different answer to a question that didn't pass.
+ * The files' times don't show which answer is the later one, because Save All rewrites both files.
  *
  * @param course the directory of the learner's course
  * @param graded the path of the graded notebook within `course`
@@ -26,25 +28,27 @@ export function copyWarnings(course: string, graded: string, { questions }: Grad
   const gradedAnswers = readAnswers(path.join(course, graded));
   const unpassedIds = questions.filter(({ result }) => result !== 'passed').map(({ id }) => id);
   const notebooks = SEARCHED_DIRECTORIES.flatMap((directory) => listNotebooks(course, directory));
-  const savedAtMs = (file: string): number => statSync(path.join(course, file)).mtimeMs;
   return notebooks.flatMap((copy) => {
     const answers = readAnswers(path.join(course, copy));
     const differs = (id: string): boolean =>
       answers.has(id) && answers.get(id) !== gradedAnswers.get(id);
-    const isNewer = (id: string) => !gradedAnswers.has(id) || savedAtMs(copy) > savedAtMs(graded);
-    const ids = unpassedIds.filter(differs).filter(isNewer);
+    const ids = unpassedIds.filter(differs);
     return ids.length > 0 ? [describeCopy(copy, graded, ids)] : [];
   });
 }
 
 function describeCopy(copy: string, graded: string, ids: string[]): string {
-  return `${copy} has further answers (to ${ids.join(', ')}), but your grade counts only ${graded}. If you want those answers to count, copy them and any helpers that they use into ${graded}, save it, and grade it again.`;
+  return `${copy} has different answers (to ${ids.join(', ')}), but your grade counts only ${graded}. If you want those answers to count, copy them and any helpers that they use into ${graded}, save it, and grade it again.`;
 }
 
 /** Returns the paths, within `course`, of the notebooks that the learner has saved in a directory. */
 function listNotebooks(course: string, directory: string): string[] {
-  const names = readdirSync(path.join(course, directory));
-  return names.filter(isSavedByLearner).map((name) => path.join(directory, name));
+  try {
+    const names = readdirSync(path.join(course, directory));
+    return names.filter(isSavedByLearner).map((name) => path.join(directory, name));
+  } catch {
+    return []; // The search only adds a warning, so it must never fail a grade.
+  }
 }
 
 function isSavedByLearner(name: string): boolean {
@@ -54,20 +58,21 @@ function isSavedByLearner(name: string): boolean {
   return name.endsWith('.ipynb') && !isHidden && !isBackup;
 }
 
+/** Finds no answers in a file that is unreadable, damaged, or too large for the grader. */
 function readAnswers(file: string): Answers {
   try {
-    const notebook = parseNotebook(readFileSync(file));
-    // A copy of a solution has our answers instead of the learner's.
-    if (isSolution(notebook)) return new Map();
-    return answersIn(
-      notebook.cells.map((cell) => ({ type: cell.cell_type, source: sourceOf(cell) })),
-    );
+    const stats = statSync(file);
+    if (!stats.isFile() || stats.size > LIMITS.fileBytes) return new Map();
+    return answersIn(parseWithinLimit(readFileSync(file)));
   } catch {
-    return new Map(); // A damaged file mustn't fail the grade of another file.
+    return new Map();
   }
 }
 
-function answersIn(cells: Cell[]): Answers {
+function answersIn(notebook: Notebook): Answers {
+  // A copy of a solution has our answers instead of the learner's.
+  if (isSolution(notebook)) return new Map();
+  const cells = notebook.cells.map((cell) => ({ type: cell.cell_type, source: sourceOf(cell) }));
   const answers: Answers = new Map();
   for (const { id, answer } of exercisesIn(cells).flatMap(questionsOf)) {
     // As in a grade, the last definition counts.

@@ -106,7 +106,11 @@ const CELLS_FILE = '../.cells';
 
 async function readNotebook(file: FileEntry): Promise<Notebook> {
   enforce('its size', file.size, LIMITS.fileBytes, megabytes);
-  const bytes = await file.read();
+  return parseWithinLimit(await file.read());
+}
+
+/** Parses a notebook, or throws if it has so many objects that parsing would take too much memory. */
+export function parseWithinLimit(bytes: Buffer): Notebook {
   enforce('its number of JSON objects', countObjects(bytes), LIMITS.jsonObjects);
   return parseNotebook(bytes);
 }
