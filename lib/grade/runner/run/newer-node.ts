@@ -24,7 +24,8 @@ const HELPER_IN_CODE = String.raw`\.(keys|values|entries)\(\)\s*\.${ITERATOR_HEL
 /** If the iterator is in a variable, only the type error shows that it is an iterator. */
 const HELPER_IN_ERROR = `${ITERATOR_HELPER}(?=' .*Iterator<)`;
 
-const SET_METHOD = '(union|intersection|difference|isSubsetOf|isSupersetOf)';
+const SET_METHOD =
+  '(union|intersection|difference|symmetricDifference|isSubsetOf|isSupersetOf|isDisjointFrom)';
 
 const FEATURES: Feature[] = [
   { path: 'Array.fromAsync', usage: /\bArray\.fromAsync\b/ },

@@ -20,7 +20,15 @@ for (const [use, source] of [
   ['Promise.try', 'Promise.try(Number)'],
   ['Array.fromAsync', 'Array.fromAsync([])'],
   ['Map.groupBy', 'Map.groupBy([], Number)'],
-  ['.isSubsetOf', 'new Set().isSubsetOf(new Set())'],
+  ...[
+    'union',
+    'intersection',
+    'difference',
+    'symmetricDifference',
+    'isSubsetOf',
+    'isSupersetOf',
+    'isDisjointFrom',
+  ].map((method) => [`.${method}`, `new Set().${method}(new Set())`]),
 ]) {
   test(`${use} is named exactly if it fails on the grader's Node`, () => {
     assert.ok(onOldNode(source)?.includes(`the cell uses \`${use}\``));
