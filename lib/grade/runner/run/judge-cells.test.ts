@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
+import { resolve } from 'node:path';
 import test from 'node:test';
 import { scoreQuestions } from '../../score';
 import { placeOf } from '../cell-place';
 import { type Cell, EXERCISES, questionsOf } from '../cells';
 import { report } from '../export/report';
 import { judged } from '../test/judged';
-import { explain } from './judge-cells';
+import { explain, judgeCells } from './judge-cells';
 
 test('a verdict says which cell counted, and why', async () => {
   const right = "{ finalBalance: 150, refused: 'nothing' }";
@@ -141,4 +142,17 @@ test('an answer inside a Markdown code fence fails, and its cell and the fence a
   assert.match(said[4], /^failed in 1: The 1st code cell.*code fence/);
   assert.match(said[6], /^failed in 3: The 3rd code cell.*code fence/);
   assert.match(said[0], /^passed in 4/);
+});
+
+test('a feature that this Node lacks causes a warning only if an answer has failed', async (t) => {
+  // On a newer Node, the feature is hidden from the process that decides on the warning.
+  const { groupBy } = Object(Object);
+  Object(Object).groupBy = undefined;
+  t.after(() => (Object(Object).groupBy = groupBy));
+  const warningWith = async (ordering: string) => {
+    const cell = `const myOrdering = '${ordering}';\n// @ts-ignore\nconst unused = Object.groupBy;`;
+    return (await judgeCells([cell], questionsOf(EXERCISES[0]), resolve('exercises'))).warning;
+  };
+  assert.equal(await warningWith('APABBAB'), undefined);
+  assert.match((await warningWith('AB'))!, /uses `Object.groupBy`/);
 });
