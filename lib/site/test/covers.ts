@@ -37,6 +37,18 @@ export function testCovers(site: Site): void {
     assert.equal(await explanation.and(page.locator(':focus')).count(), 1);
   });
 
+  test("any option uncovers a prediction's explanation, and keeps the focus", async () => {
+    for (const text of ['No, because the second transaction', 'Yes, because neither transaction']) {
+      const page = await site.open('notebooks/13-choosing.html');
+      await page.pdf(); // Printing opens every fold for a moment, which isn't an answer.
+      assert.ok(await explanationOf(page, 'md-predict-seat').isHidden());
+      await page.getByText(text).press('Enter');
+      await explanationOf(page, 'md-predict-seat').waitFor({ timeout: 15_000 });
+      assert.equal(await page.getByText(text).and(page.locator(':focus')).count(), 1);
+      assert.ok(await explanationOf(page, 'ts-task-retry-delay').isHidden());
+    }
+  });
+
   test("a task's pass uncovers its explanation, which stays during edits and after a reload", async () => {
     const page = await withoutTypes(await site.open(`${LESSON}.html`));
     const [task, explanation] = [cellOf(page, TASK), explanationOf(page)];

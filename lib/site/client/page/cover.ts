@@ -14,7 +14,7 @@ export class Cover {
     return findAll('.cover > [id^="md-"]').map((text) => new Cover(text));
   }
 
-  private readonly fold: HTMLDetailsElement;
+  readonly fold: HTMLDetailsElement;
   private readonly control: HTMLElement;
 
   private constructor(private readonly text: HTMLElement) {

@@ -1,6 +1,7 @@
 // Reveals what a page hides: a prediction's result when the reader asks, and everything in a printout.
 import { findAll } from '../site';
 import type { Cell } from './cell';
+import type { Cover } from './cover';
 import type { Session } from './session';
 
 let isPrinting = false;
@@ -24,6 +25,11 @@ export function revealPredictions(cells: Cell[], session: Session): void {
       if (cell.followsTyping) session.run(cell);
     });
   }
+}
+
+/** Uncovers the explanation of a prediction that has no code cell, when the reader opens any option. */
+export function uncoverWhenAnswered(cover: Cover): void {
+  for (const option of optionsAbove(cover.fold)) whenOpened(option, () => cover.remove());
 }
 
 /** The saved results may be wrong from the first edited cell onwards, but none depends on a task. */

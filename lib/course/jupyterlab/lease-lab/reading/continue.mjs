@@ -1,4 +1,5 @@
-// Covers the explanation of a task or a prediction until the task passes or the reader asks for it.
+// Covers the explanation of a task or a prediction until the task passes, the prediction is answered,
+// or the reader asks for it.
 import { callIn } from '../common/code.mjs';
 import { forEachLoad } from '../common/notebooks.mjs';
 import { codeOf, isCurrent, joined, nameOf, verdictsIn } from '../common/verdicts.mjs';
@@ -27,7 +28,9 @@ export function coverExplanations({ docRegistry }, { NotebookActions }) {
     covers.get(panel)?.forEach(({ uncover }) => uncover());
     const { cells } = model.toJSON();
     const explanations = cells.flatMap(({ id, cell_type, source, metadata }, index) => {
-      if (metadata?.tags?.includes('covers-explanation')) return { uncover: cover(panel, id) };
+      if (metadata?.tags?.includes('covers-explanation')) {
+        return { uncover: cover(panel, id, { isPrediction: true }) };
+      }
       if (cell_type !== 'markdown' || !ANSWER_FOLD.test(joined(source))) return [];
       const nearestCheck = callIn(...codeOf(cells.slice(0, index)).reverse());
       return nearestCheck ? { name: nearestCheck.name, uncover: cover(panel, id) } : [];
@@ -45,7 +48,7 @@ export function coverExplanations({ docRegistry }, { NotebookActions }) {
  *
  * @param {Panel} panel @param {string | undefined} cellId
  */
-function cover({ content }, cellId) {
+function cover({ content }, cellId, { isPrediction = false } = {}) {
   // JupyterLab replaces a cell that is moved, so we look it up every time.
   const findCell = () => content.widgets.find(({ model }) => model?.id === cellId)?.node;
   const button = document.createElement('button');
@@ -72,6 +75,9 @@ function cover({ content }, cellId) {
       part.setAttribute('hidden', 'until-found');
       part.addEventListener('beforematch', uncover);
     }
+    // A prediction's folds are its options, so opening any of them answers it.
+    const options = isPrediction ? text.querySelectorAll('details') : [];
+    for (const option of options) option.addEventListener('toggle', uncover);
   };
   button.onclick = () => {
     uncover();

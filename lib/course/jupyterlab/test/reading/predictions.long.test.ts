@@ -48,6 +48,19 @@ describe("on a laptop's screen", needsBrowser, () => {
     });
   }
 
+  test("an option uncovers a prediction's explanation", async () => {
+    await lab.open('notebooks/13-choosing.ipynb');
+    await lab.scrollTo('md-predict-seat');
+    const cell = await learner.cell('md-predict-seat');
+    await cell.getByText('may give the answer away').waitFor();
+    await cell.locator('summary').first().click();
+    await learner.until('the rule is shown', async () =>
+      /row locks protect only/.test(await cell.innerText()),
+    );
+    assert.doesNotMatch(await cell.innerText(), /may give the answer away/);
+    await lab.close();
+  });
+
   for (const [name, file, id, folds, seesQuestion] of [
     ['leaves opened options', '99-summary', 'md-predict-parcel', 'summary', false],
     [

@@ -60,6 +60,28 @@ test("a prediction's text is covered only if its cell has the tag, and no pass u
   assert.deepEqual(covered, [true]);
 });
 
+for (const [name, tags, index, uncovers] of [
+  ["a prediction's first option", ['covers-explanation'], 0, true],
+  ["a prediction's last option", ['covers-explanation'], 1, true],
+  ["a task's folded answer", [], 0, false],
+] as const) {
+  test(`opening ${name} ${uncovers ? 'uncovers' : "doesn't uncover"} the explanation`, async (t) => {
+    const lab = new FakeLab(t, coverExplanations);
+    const remove = t.mock.fn();
+    t.mock.method(Object(globalThis).document, 'createElement', () => ({ ...element(), remove }));
+    const folds = [new EventTarget(), new EventTarget()];
+    lab.prepare = ({ cell }) =>
+      Object.assign(cell('b').node, {
+        contains: () => false,
+        querySelectorAll: (query: string) => (query === 'details' ? folds : []),
+      });
+    const text = { ...markdown('b', FOLD), metadata: { tags } };
+    await lab.open('a', [code('a', FIRST), text]);
+    folds[index].dispatchEvent(new Event('toggle'));
+    assert.equal(remove.mock.callCount(), Number(uncovers));
+  });
+}
+
 /** Each paragraph that has to be covered has a star. */
 for (const layout of ['p details details p* p* h2 p', 'details p*', 'p h2 details p', 'details']) {
   test(`"Continue" covers the marked parts of ${layout}`, async (t) => {
