@@ -117,6 +117,7 @@ export function newPanel(path: string, cells: Saved[], defaultKernelName: string
     saveState: new Signal(),
     sessionContext: { ...started, session: { kernel: new Kernel() }, kernelChanged: new Signal() },
     restoreCheckpoint: async () => {},
+    download: async () => {},
   };
   const cell = (id: string) => content.widgets.find(({ saved }) => saved.id === id)!;
   return {

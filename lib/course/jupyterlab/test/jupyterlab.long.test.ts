@@ -226,3 +226,25 @@ test('the tabs of an exercise and its solution differ', needsBrowser, async () =
   await lab.open(EXERCISE);
   await lab.close();
 });
+
+test('File > Download includes an edit that was made a moment ago', needsBrowser, async () => {
+  await lab.open(EXERCISE);
+  await lab.type('ts-answer', '// This is my latest edit.');
+  const [download] = await Promise.all([
+    lab.page.waitForEvent('download'),
+    lab.command('docmanager:download'),
+  ]);
+  assert.ok(readFileSync(await download.path(), 'utf8').includes('my latest edit'));
+  await lab.close();
+});
+
+test(
+  "the login page asks for the token, and doesn't offer to set a password",
+  needsBrowser,
+  async () => {
+    const response = await fetch(new URL('/login', lab.page.url()));
+    const html = await response.text();
+    assert.ok(html.includes('Token authentication is enabled'));
+    assert.ok(!html.includes('new_password'));
+  },
+);

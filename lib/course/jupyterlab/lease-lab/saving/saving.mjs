@@ -12,6 +12,9 @@ import { throttled } from '../common/timing.mjs';
 /** The window that the learner has just left may need this long to finish its save. */
 const OTHER_SAVE_MS = 700;
 
+const DOWNLOAD_IS_OUTDATED =
+  "The download lacks your latest changes, because they aren't saved to this file. Save the notebook, and download it again.";
+
 /** What JupyterLab's status bar says about a save in each state. @type {Partial<Record<State, string>>} */
 const SAVE_STATES = { saving: 'started', conflict: 'failed', failed: 'failed' };
 
@@ -104,6 +107,13 @@ function connect(app, packages, context) {
   context.revert = choices.useFile;
   context.save = async () => {
     if (!(await file.save())) throw cancellation();
+  };
+  // File > Download fetches the file from the server, so it has only what has been saved.
+  const download = context.download.bind(context);
+  context.download = async () => {
+    await file.autosave();
+    if (status.differsFromFile) notify(packages, DOWNLOAD_IS_OUTDATED);
+    await download();
   };
 
   // JupyterLab's own signals stay silent when an output is unfolded, but the document reports it.

@@ -48,8 +48,11 @@ for (const [status, autosaves, text, address = 'http://127.0.0.1:8890/lab'] of B
 async function play(t: TestContext, story: string) {
   const lab = new FakeLab(t, ownFiles);
   const { contents } = lab;
-  lab.prepare = ({ context }) =>
-    (context.restoreCheckpoint = async () => (contents.files[PATH] = textOf([code('a', 'first')])));
+  const downloads: string[] = [];
+  lab.prepare = ({ context }) => {
+    context.restoreCheckpoint = async () => (contents.files[PATH] = textOf([code('a', 'first')]));
+    context.download = async () => downloads.push(JSON.parse(contents.files[PATH]).cells[0].source);
+  };
   const panel = await lab.open(PATH, [code('a', 'old')]);
   const { context, node } = panel;
   const click = (label: RegExp) =>
@@ -93,6 +96,7 @@ async function play(t: TestContext, story: string) {
     'use the tab': () => click(/^Keep this tab/),
     revert: () => context.revert(),
     checkpoint: () => context.restoreCheckpoint(),
+    download: () => context.download(),
     discard: () => panel.close(),
     // JupyterLab closes the tab if the save resolves, and shows a dialog for any other kind of error.
     'close with Save': () =>
@@ -103,7 +107,7 @@ async function play(t: TestContext, story: string) {
     await steps[step]();
     await lab.pass();
   }
-  return { lab, panel };
+  return { lab, panel, downloads };
 }
 
 const CONFLICT = 'foreign edit, type, wait';
@@ -296,5 +300,20 @@ for (const [before, after, isWork] of [
   test(`a change to ${JSON.stringify(after)} is ${isWork ? 'saved' : 'incidental'}`, () => {
     const [old, now] = [before, after].map((cell) => workIn({ cells: [{ source: '', ...cell }] }));
     assert.equal(old !== now, isWork);
+  });
+}
+
+for (const [story, downloaded, warns] of [
+  ['download', 'old', false],
+  ['type, download', 'mine', false],
+  ['autosave off, download', 'old', false],
+  ['autosave off, type, download', 'old', true],
+  ['writes fail, type, download', 'old', true],
+  [`${CONFLICT}, download`, 'theirs', true],
+] as const) {
+  test(`after "${story}", the download has "${downloaded}" and ${warns ? 'a' : 'no'} warning`, async (t) => {
+    const { lab, downloads } = await play(t, story);
+    assert.deepEqual(downloads, [downloaded]);
+    assert.equal(lab.notices.join().includes('download lacks'), warns);
   });
 }
