@@ -26,12 +26,14 @@ import type {
   RunCell,
   ToMain,
 } from './protocol/messages';
-import type { DeclaredName } from './compiler/names';
+import { adviceOnBareObject } from './compiler/bare-object';
+import { type DeclaredName, missingNamesIn } from './compiler/names';
 import {
   describeIgnoredRedefinition,
   findIgnoredRedefinitions,
   type IgnoredRedefinition,
 } from './notebook/ignored-redefinitions';
+import { describeLostNames } from './notebook/lost-names';
 import {
   checksQuestion,
   describeMissingCheck,
@@ -180,6 +182,7 @@ export class Executor {
       return { error };
     };
     if (!isHidden) this.#explainMissingCheck(cell);
+    if (!isHidden) this.#showNotice(adviceOnBareObject(source));
     let compiled: CompiledCell;
     let outline: Outline;
     try {
@@ -243,7 +246,27 @@ export class Executor {
     const outdated = findOutdated({ ...cell, notebook }, outline, this.#history);
     if (!outdated) return undefined;
     const error = describeOutdated(outdated);
-    return outdated.reason === 'removed' ? this.#offerRecovery(error, outdated.name, cell) : error;
+    if (outdated.reason !== 'removed') return error;
+    const withFiles = await this.#offerRecovery(error, outdated.name, cell);
+    return this.#offerProvidedCode(withFiles, [outdated.name], cell);
+  }
+
+  /** Adds to an error about missing names the code with which the course had defined them in that cell. */
+  async #offerProvidedCode(
+    error: CellError,
+    names: string[],
+    cell: CellRequest,
+  ): Promise<CellError> {
+    const { cellId = '', source } = cell;
+    const code = this.#notebookOf(cell)?.code;
+    // The notice about a missing check already has this code.
+    if (describeMissingCheck(cellId, source, () => code)) return error;
+    // If a cell above defines a name, that cell only has to run.
+    const { namesAbove } = await import('./notebook/cell-facts');
+    const definedAbove = code ? namesAbove(cellId, code) : [];
+    const lost = names.filter((name) => !definedAbove.includes(name));
+    const advice = describeLostNames(cellId, source, lost);
+    return advice ? { ...error, traceback: [...error.traceback, '', advice] } : error;
   }
 
   /** Adds to an error about a missing name the file from which its definition can be copied, if there is one. */
@@ -331,7 +354,10 @@ export class Executor {
     const error = describeDiagnostics(diagnostics, cell.source, defined);
     // After a restart, a deleted definition is only a name that TypeScript can't find.
     const name = unknownNameIn(diagnostics);
-    return name ? this.#offerRecovery(error, name, cell) : error;
+    if (!name) return error;
+    const withFiles = await this.#offerRecovery(error, name, cell);
+    const missingNames = diagnostics.flatMap(({ message }) => missingNamesIn(message));
+    return this.#offerProvidedCode(withFiles, missingNames, cell);
   }
 
   #publish(output: Output): void {

@@ -55,6 +55,7 @@ const LAYERS: Record<string, Record<string, string[]>> = {
 };
 /** The kernel's files that the pages may import. They have to work in a browser. */
 const SHARED_WITH_PAGES = [
+  'kernel/compiler/bare-object.ts',
   'kernel/compiler/comments.ts',
   'kernel/compiler/hints.ts',
   'kernel/compiler/names.ts',
@@ -62,6 +63,7 @@ const SHARED_WITH_PAGES = [
   'kernel/compiler/syntax-error.ts',
   'kernel/notebook/check-lines.json',
   'kernel/notebook/ignored-redefinitions.ts',
+  'kernel/notebook/lost-names.ts',
   'kernel/notebook/missing-check.ts',
   'kernel/notebook/origin.ts',
   'kernel/notebook/provided-code.ts',

@@ -65,6 +65,12 @@ export function boundNames(pattern: oxc.Node | acorn.AnyNode | null): string[] {
 export const wordsOf = (text: string): Set<string> =>
   new Set(text.match(/[\p{ID_Start}$_][\p{ID_Continue}$]*/gu));
 
+/** Returns the names that TypeScript's errors, or a `ReferenceError`, report as missing. */
+export function missingNamesIn(error: string): string[] {
+  const missing = /(?<=Cannot find name '|shorthand property ')[\w$]+|\b[\w$]+(?= is not defined)/g;
+  return error.match(missing) ?? [];
+}
+
 /** Returns the statement that imports a name. It also works on a cell that can't be parsed. */
 export function importOf(name: string, source: string): string | undefined {
   const statements: string[] = source.match(/^\s*import\b[^;'"]*['"].*?['"]/gm) ?? [];

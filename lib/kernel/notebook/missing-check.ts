@@ -46,8 +46,9 @@ export function describeMissingCheck(
 
   const isCourseCell = cellId in PROVIDED;
   const provided = isCourseCell ? PROVIDED[cellId] : findOriginalOfCopy(source);
-  if (!provided || calls(cell, provided.check)) return undefined;
+  if (!provided?.check || calls(cell, provided.check)) return undefined;
   const { check } = provided;
+  if (check.puzzle && testsOwnModel(cell)) return undefined;
 
   const savedCells = new Map(readNotebook?.());
   // A moved call may be in a cell that isn't saved yet, and then only this cell's saved code has it.
@@ -66,13 +67,20 @@ export function describeMissingCheck(
 
 /** A learner's copy of a cell has a new id, so we recognise it by its check, even in a comment. */
 function findOriginalOfCopy(source: string): ProvidedCode | undefined {
-  return Object.values(PROVIDED).find(({ check }) => source.includes(check.line));
+  return Object.values(PROVIDED).find(({ check }) => check && source.includes(check.line));
 }
 
 /** Returns whether some code calls a check, with any answer, spacing and quotation marks. */
-function calls(code: string, { callee, question }: Check): boolean {
+function calls(code: string, { callee, question, puzzle }: Check): boolean {
   const normalised = code.replace(/\s/g, '').replace(/["`]/g, "'");
-  return normalised.includes(question ? `${callee}('${question.id}'` : `${callee}(`);
+  if (question) return normalised.includes(`${callee}('${question.id}'`);
+  if (puzzle) return normalised.includes(`puzzles.${puzzle}(`);
+  return normalised.includes(`${callee}(`);
+}
+
+/** A puzzle's cell from before release 1.0.0 holds a whole model, and gets its verdict without `puzzles`. */
+function testsOwnModel(code: string): boolean {
+  return /\b(explore|findTheRace)\s*[(<]/.test(code);
 }
 
 /** A learner who moves a call to another cell leaves its import behind, whereas a paste removes both. */

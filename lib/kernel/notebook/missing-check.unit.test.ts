@@ -157,3 +157,22 @@ test("a question's check names an answer's own `check`, until that is renamed", 
     );
   }
 });
+
+test("a function that is pasted with its indentation isn't defined a second time", () => {
+  const { code } = describeMissingCheck('ts-task-login', '  async function getAccessToken() {}')!;
+  assert.match(code!, /^const loginReview/);
+});
+
+test("a puzzle's missing call is noticed, unless the cell tests a model of its own", () => {
+  const adviceOn = (source: string) => describeMissingCheck('ts-reads-from-memory', source)?.text;
+  assert.match(adviceOn('const stepsOfA = [];') ?? '', /`findTheRace\(.*` as its last line/);
+  for (const own of ['explore(world)', 'findTheRace(world)', 'explore<State>({})']) {
+    assert.equal(adviceOn(own), undefined);
+  }
+});
+
+test('no shipped cell lacks a check, even if another notebook uses its id', needsShipped(), () => {
+  for (const { id, isCode, source } of NOTEBOOKS.flatMap((file) => cellsOf(readNotebook(file)))) {
+    if (isCode) assert.equal(describeMissingCheck(id, source), undefined, id);
+  }
+});

@@ -6,7 +6,8 @@ import checkLines from './check-lines.json';
 
 /** What the course provides in one cell, apart from the answer's stub. */
 export interface ProvidedCode {
-  check: Check;
+  /** The cell of a question's answer has no check. */
+  check?: Check;
   imports: Import[];
   /** The types and helpers, in the cell's order. */
   definitions: Definition[];
@@ -16,10 +17,12 @@ export interface ProvidedCode {
 export interface Check {
   /** The whole line, such as `await check('1.5', myOrdering)`. */
   line: string;
-  /** The function that identifies the check, such as `check` or `checkToken`. */
+  /** The function that it calls, such as `check`, `checkToken` or `findTheRace`. */
   callee: string;
   /** An exercise's questions share one function, and each has its check in a cell of its own. */
   question?: { id: string; answer: string };
+  /** The puzzles share one function too. For `puzzles.awsDns`, this is `awsDns`. */
+  puzzle?: string;
 }
 
 export interface Import {
@@ -64,7 +67,7 @@ export function findLostCode(
   }
 
   // An exercise imports `check` in its first cell, whereas a task has its own imports.
-  const importingCode = provided.check.question ? present.notebook : present.cell;
+  const importingCode = provided.check?.question ? present.notebook : present.cell;
   const imports = provided.imports.flatMap((statement) => {
     // Importing a name twice is an error, so the statement keeps only the lost names.
     const specifiers = statement.specifiers.filter(
@@ -81,7 +84,8 @@ function formatImport({ module, isTypeOnly, specifiers }: Import): string {
 }
 
 const IMPORTED_NAMES = /\bimport\s[^'"]*/g;
-const DECLARED_NAME = /^(?:export )?(?:async )?(?:const|let|function|type|interface) \w+/gm;
+const DECLARED_NAME =
+  /^[ \t]*(?:export )?(?:async )?(?:const|let|var|class|function|type|interface) \w+/gm;
 
 /** Returns whether code imports or declares a name. It uses no parser, because the code may be half-typed. */
 export function defines(code: string, name: string): boolean {

@@ -74,6 +74,26 @@ export function testVerdicts(site: Site): void {
     assert.match(await answer(task, [imports, pasted, call].join('\n')), /^✓ Right/);
   });
 
+  test("a pasted answer's error shows the type that its cell has lost", async () => {
+    const page = await site.open('exercises/2-a-conditional-write.html');
+    const cell = cellOf(page, 'ts-interface-account-read-balance-number-ve');
+    const pasted = 'async function addJob(account: Account, amount: number) {}';
+    await answer(cell, pasted);
+    const error = await cell.locator('.error').innerText();
+    assert.match(error, /^interface Account/m);
+    await answer(cell, `${error.slice(error.indexOf('interface'))}\n${pasted}`);
+    await page.locator('[data-question="2.5"]').getByText('Not yet').waitFor();
+  });
+
+  test('a cell that ends with an object in braces suggests parentheses', async () => {
+    const page = await site.open('exercises/1-what-the-storage-refused.html');
+    const cell = cellOf(page, 'ts-answer');
+    for (const object of ['{ myOrdering }', '{ myOrdering, check }']) {
+      await answer(cell, `const myOrdering = 'A';\n${object}`);
+      assert.match(await cell.innerText(), /parentheses/);
+    }
+  });
+
   test("a puzzle whose last call is commented out says that it isn't checked", async () => {
     const page = await withoutTypes(await site.open(`${REDIS_LESSON}.html`));
     const puzzle = page.locator('section.puzzle').first();

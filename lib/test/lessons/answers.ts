@@ -26,6 +26,22 @@ export function answersOf(entry: ManifestEntry): Answer[] {
     .map(({ id, source }) => ({ id, stub: stubs[id], solved: source }));
 }
 
+/** Returns a lesson's puzzles, each with the folded fix applied to its design. */
+export function puzzlesOf({ file }: ManifestEntry): Answer[] {
+  const notebook = readNotebook(file);
+  const cells = cellsOf(notebook);
+  return cells.flatMap(({ id, source }, index) => {
+    if (!notebook.cells[index].metadata.lease_lab?.level) return [];
+    const [, diff] = /```diff\n(.*?\n)```/s.exec(cells[index + 1].source)!;
+    const unmarked = (lines: string) => lines.replace(/^[-+] /gm, '').trim();
+    let solved = source;
+    for (const [, removed, added] of diff.matchAll(/^((?:-.*\n)+)((?:\+.*\n)*)/gm)) {
+      solved = solved.replace(unmarked(removed), () => unmarked(added));
+    }
+    return { id, stub: source, solved };
+  });
+}
+
 /** Returns a cell's top-level declarations, apart from its imports. */
 export function declarationsIn(source: string): { name: string; text: string }[] {
   return parseSync('cell.ts', source, { sourceType: 'module' }).program.body.flatMap((statement) =>

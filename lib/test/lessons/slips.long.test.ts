@@ -4,14 +4,16 @@ import { dirname, resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
 import { parseSync, Visitor } from 'oxc-parser';
 import { compileCell } from '../../kernel/compiler/compile';
+import { missingNamesIn, wordsOf } from '../../kernel/compiler/names';
 import { Types } from '../../kernel/compiler/types';
 import { describeMissingCheck } from '../../kernel/notebook/missing-check';
+import { describeLostNames } from '../../kernel/notebook/lost-names';
 import { startKernel, textOf } from '../../kernel/test/kernel';
 import { manifest, type ManifestEntry } from '../../manifest';
 import { analyseCells } from '../../site/build/needs';
 import { typesOfPages } from '../../site/test/type-service';
 import { needsToRun } from '../needs';
-import { type Answer, answersOf, codeOf, declarationsIn } from './answers';
+import { type Answer, answersOf, codeOf, declarationsIn, puzzlesOf } from './answers';
 
 const pages = typesOfPages();
 const withAnswers = manifest.filter((entry) => answersOf(entry).length > 0);
@@ -128,4 +130,69 @@ for (const entry of withAnswers) {
       }
     }
   });
+}
+
+function statementsIn(source: string): string[] {
+  const { program } = parseSync('cell.ts', source, { sourceType: 'module' });
+  return program.body.map(({ start, end }) => source.slice(start, end));
+}
+
+/** Does what a cell's output says, and returns the cell's new code, or nothing if there is no advice. */
+function restore(output: string, source: string): string | undefined {
+  if (output.includes("isn't checked")) return follow(output, source, '')[0];
+  const imports = /at the top of that cell:\n\n((?:import .*\n?)+)/.exec(output)?.[1] ?? '';
+  const definitions = /above the code that uses it:\n\n(.*)/s.exec(output)?.[1] ?? '';
+  if (!imports && !definitions) return undefined;
+  const statements = statementsIn(source);
+  const names = declarationsIn(definitions).map(({ name }) => name);
+  const user = statements.findIndex((text) => names.some((name) => wordsOf(text).has(name)));
+  return [imports, ...statements.toSpliced(user, 0, definitions)].join('\n');
+}
+
+/** Returns the advice that a page gives about a cell's new text. */
+function adviceOnPage(code: Record<string, string>, id: string, source: string): string {
+  const advice = describeMissingCheck(id, source);
+  if (advice) return `${advice.text}\n\`\`\`ts\n${advice.code}\n\`\`\``;
+  const errors = errorsOnPage(code, id, source).join('\n');
+  return describeLostNames(id, source, missingNamesIn(errors)) ?? '';
+}
+
+const CHECK = /^(await check|findTheRace\().*/m;
+
+for (const entry of manifest) {
+  const puzzles = puzzlesOf(entry);
+  for (const answer of [...answersOf(entry), ...puzzles]) {
+    const { id, stub, solved } = answer;
+    const written = statementsIn(solved).filter((text) => !stub.includes(text));
+    const ownCheck = CHECK.exec(stub)?.[0];
+    const pastes = ownCheck ? [written, [...written, ownCheck]] : [written];
+
+    const title = `${entry.file}: only the answer, pasted over ${id}, leads to a pass`;
+    test(title, needsToRun(entry.file), async (t) => {
+      for (const pasted of pastes.map((statements) => statements.join('\n\n'))) {
+        // A kernel that had run the cell before would still know its types.
+        const kernel = await startKernel({ folder: resolve(dirname(entry.file)) });
+        t.after(kernel.close);
+        const code = { ...codeOf(entry), [id]: pasted };
+        const run = async (each: string) =>
+          (await kernel.runInNotebook(each, code)).map(textOf).join('\n');
+
+        let output = await run(id);
+        const restored = restore(output, pasted);
+        if (restored) {
+          code[id] = restored;
+          output = await run(id);
+        }
+        if (!ownCheck && !puzzles.includes(answer)) {
+          const ids = Object.keys(code);
+          output = await run(ids.slice(ids.indexOf(id)).find((each) => CHECK.test(code[each]))!);
+        }
+        assert.match(output, /✓ (Right|Your design passes)\./);
+
+        const onPage = restore(adviceOnPage(codeOf(entry), id, pasted), pasted) ?? pasted;
+        assert.deepEqual(errorsOnPage(codeOf(entry), id, onPage), []);
+        assert.ok(onPage.includes(ownCheck ?? ''), onPage);
+      }
+    });
+  }
 }

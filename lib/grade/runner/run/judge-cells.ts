@@ -1,6 +1,6 @@
 import truncate from 'lodash/truncate';
 import upperFirst from 'lodash/upperFirst';
-import { wordsOf } from '../../../kernel/compiler/names';
+import { missingNamesIn, wordsOf } from '../../../kernel/compiler/names';
 import { adviceOnCodeFence } from '../../../kernel/compiler/syntax-error';
 import { originOf } from '../../../kernel/notebook/origin';
 import { failed, type Question, type Verdict } from '../../checks/question';
@@ -255,7 +255,7 @@ function describeRootCause(cell: RunCell, all: RunCell[]): string {
     omission: '…',
   });
   const cause = `The ${cell.place()}, which begins with ${quote(start)}, ${cell.hasCrashed ? error : `failed with this error: ${quote(error)}`}`;
-  const name = missingName(error);
+  const [name] = missingNamesIn(error);
   const later = name && all.slice(cell.number).find(({ declared }) => declared?.includes(name));
   if (!later) return cause;
   return `${cause} The grade runs the cells from top to bottom, so move the ${later.place()}, which defines \`${name}\`, above the cell that failed.`;
@@ -265,7 +265,7 @@ function describeRootCause(cell: RunCell, all: RunCell[]): string {
  * If an error is about a missing name, returns the failed cell that should have defined the name.
  */
 function cellThatShouldDefine(error: string, cells: RunCell[]): RunCell | undefined {
-  const name = missingName(error);
+  const [name] = missingNamesIn(error);
   if (!name) return undefined;
   const failures = cells.filter((cell) => cell.error);
   return (
@@ -276,12 +276,6 @@ function cellThatShouldDefine(error: string, cells: RunCell[]): RunCell | undefi
         /\bimport\b/.test(source) && wordsOf(`${source} ${own}`).has(name),
     )
   );
-}
-
-function missingName(error: string): string | undefined {
-  return /(?<=Cannot find name '|shorthand property ')[\w$]+|\b[\w$]+(?= is not defined)/.exec(
-    error,
-  )?.[0];
 }
 
 function whereNotAttempted({ place, source }: RunCell): string {

@@ -1,4 +1,7 @@
 import { HEADS, prose } from '../../../grade/checks/verdict';
+import { adviceOnBareObject } from '../../../kernel/compiler/bare-object';
+import { missingNamesIn } from '../../../kernel/compiler/names';
+import { describeLostNames } from '../../../kernel/notebook/lost-names';
 import { describeMissingCheck } from '../../../kernel/notebook/missing-check';
 import { isTask, nameOfCell, type Needs } from '../course';
 import { withThemedText } from '../draw/themed-text';
@@ -94,9 +97,7 @@ export class Cell {
 
   /** Shows the output or the error of a run. */
   show({ html, error = '', notices = [] }: Outcome): void {
-    this.notice.innerHTML = notices.map(drawProse).join('');
-    if (this.isShown && notices.length > 0) this.part('result').before(this.notice);
-    else this.notice.remove();
+    this.showNotices(notices.concat(adviceOnBareObject(this.source) ?? []));
     this.part('error').textContent = error;
     if (error && !html) return this.markOutdated();
     this.part('result').classList.remove('old');
@@ -104,6 +105,15 @@ export class Cell {
     // give away an answer.
     if (this.isShown) this.part('result').innerHTML = html;
     if (this.isShown && this.explanation) this.explanation.open = true;
+  }
+
+  /** Adds to an error about missing names the code with which the course had defined them in this cell. */
+  withProvidedCode(error: string): string {
+    const { section, source } = this;
+    // The advice about a missing check already has this code.
+    if (describeMissingCheck(section.id, source)) return error;
+    const advice = describeLostNames(section.id, source, missingNamesIn(error));
+    return advice ? `${error.trimEnd()}\n\n${advice}` : error;
   }
 
   /** Shows an outcome below the advice to restore the cell's check, and returns false if no check is missing. */
@@ -204,6 +214,12 @@ export class Cell {
   /** Returns one of the elements that the build has marked with `data-part`. */
   part(name: 'result' | 'error' | 'run' | 'stop' | 'note' | 'overridden'): HTMLElement {
     return find(`[data-part="${name}"]`, this.section);
+  }
+
+  private showNotices(notices: string[]): void {
+    this.notice.innerHTML = notices.map(drawProse).join('');
+    if (this.isShown && notices.length > 0) this.part('result').before(this.notice);
+    else this.notice.remove();
   }
 
   private clearResult(): void {

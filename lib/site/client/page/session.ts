@@ -260,7 +260,8 @@ export class Session {
   }
 
   private show(cell: Cell, result: RunResult): void {
-    (this.tasks.get(cell) ?? this.designs.get(cell) ?? cell).show(result);
+    const error = result.error && cell.withProvidedCode(result.error);
+    (this.tasks.get(cell) ?? this.designs.get(cell) ?? cell).show({ ...result, error });
   }
 
   /** Such a result isn't drawn again, because that would restart a game that the reader is playing. */
