@@ -1,5 +1,9 @@
 // Finds the definitions that a cell still depends on although their names have been redefined, and
 // explains them. The pages show the same notices as the kernel.
+//
+// The search can miss a value that was filled after its declaration by another cell, by a function, or
+// by a method that wasn't awaited. It can also miss a value that the redefining cell computed before
+// its new definition.
 import { type Defining, originOf } from './origin';
 import type { Binding, References } from '../compiler/references';
 

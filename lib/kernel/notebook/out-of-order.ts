@@ -1,4 +1,6 @@
-// Finds a definition that a cell uses although a run from the top wouldn't, and explains that.
+// Finds a definition that a cell uses although a run from the top wouldn't, and explains that. The name
+// may have been redefined further down, or be defined only there. The notice is saved with the cell's
+// output, but there is none if an earlier cell that the cell needs fails first.
 import { type Cell, graphOf, isAddedCell } from './cell-graph';
 import { placeOf } from './earlier-cells';
 import type { History } from './history';

@@ -1,5 +1,9 @@
 // Decides which of the cells above have to run before a cell, so that it uses the code that is on the
-// screen. README.md states the rule under "Earlier cells".
+// screen. README.md has an example under "Earlier cells". Two kinds of cell run, from top to bottom:
+// - A cell that defines a needed name runs if it hasn't run yet, if it has been edited, or if a variable,
+//   function or class that it depends on has been redefined.
+// - A cell that may modify a needed value runs if it hasn't run since that value was last defined.
+// The names that these cells use are needed too, so the same rules apply to them.
 import { factsOf } from './cell-facts';
 import { type Cell, graphOf, type Input, isAddedCell, mutableInputsOf } from './cell-graph';
 import type { Plan } from './earlier-cells';
