@@ -21,6 +21,9 @@ export interface Advice {
 const CHECK_IS_MISSING =
   "Your answer isn't checked, because this cell's check is missing or commented out.";
 
+const DESIGN_IS_ORIGINAL =
+  'The code below comes from the original design. If you pasted only a changed line, or renamed something, move your change into that code.';
+
 const UNCOMMENT_PUZZLE =
   "Your design isn't checked, because the call to `findTheRace` is commented out. Uncomment that call, and run the cell again.";
 
@@ -51,7 +54,8 @@ export function describeMissingCheck(
   if (check.puzzle && testsOwnModel(cell)) return undefined;
 
   const savedCells = new Map(readNotebook?.());
-  // A moved call may be in a cell that isn't saved yet, and then only this cell's saved code has it.
+  // This cell's saved code is outdated, so it usually doesn't count. However, if the call has moved to
+  // a cell that isn't saved yet, that code is the only sign of the call.
   if (!mayHaveMoved(check, source)) savedCells.delete(cellId);
   const notebook = [source, ...savedCells.values()].map(withoutComments).join('\n');
   if (calls(notebook, check)) return undefined;
@@ -62,6 +66,7 @@ export function describeMissingCheck(
   // A second definition that stayed in a question's check would override the answer above it.
   const isTypedOver = isCourseCell && cell.trim() !== '';
   if (check.question && isTypedOver) sentences.push(adviceToMoveAnswer(check.question.answer));
+  if (check.puzzle && lost.definitions.length > 0) sentences.push(DESIGN_IS_ORIGINAL);
   return { text: [...sentences, text].join(' '), code };
 }
 

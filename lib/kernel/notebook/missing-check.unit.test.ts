@@ -176,3 +176,9 @@ test('no shipped cell lacks a check, even if another notebook uses its id', need
     if (isCode) assert.equal(describeMissingCheck(id, source), undefined, id);
   }
 });
+
+test('a restored design is called the original, because it still has its race', () => {
+  const id = 'ts-const-failover-world-master-string-repli';
+  assert.match(describeMissingCheck(id, 'return copies >= replicas;')!.text, /original design/);
+  assert.doesNotMatch(describeMissingCheck(id, 'function hasEnoughCopies() {}')!.text, /original/);
+});
