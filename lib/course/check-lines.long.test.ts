@@ -76,7 +76,7 @@ test('--check fails for an outdated table, and only make rewrites it', (t) => {
   course.run(...MAKE, '--check', '01');
 });
 
-test("a learner's answers don't reach the table, even if they run make", (t) => {
+test("solved and pasted-over cells don't reach the table, even if a learner runs make", (t) => {
   const course = madeCourse(t);
   const before = course.read(TABLE);
   course.edit(EXERCISE, { answer: 'type Mine = 1; notAttempted();' });

@@ -251,7 +251,7 @@ export class Executor {
     return this.#offerProvidedCode(withFiles, [outdated.name], cell);
   }
 
-  /** Adds to an error about missing names the code with which the course had defined them in that cell. */
+  /** If an error reports missing names that the course provided in the cell, this appends their code. */
   async #offerProvidedCode(
     error: CellError,
     names: string[],

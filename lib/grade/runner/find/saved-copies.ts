@@ -8,7 +8,7 @@ import { LIMITS } from '../limits';
 import { type Notebook, sourceOf } from '../read-notebook';
 import { isSolution, parseWithinLimit } from './submission';
 
-/** Save Notebook As suggests the exercise's directory, and puts a bare name at the top of the course. */
+/** Save Notebook As suggests the exercise's directory, and puts a bare name in the course's root directory. */
 const SEARCHED_DIRECTORIES = ['exercises', '.'];
 
 /** The code of each attempted answer, by its question's id. */
@@ -28,7 +28,8 @@ export function copyWarnings(course: string, graded: string, { questions }: Grad
   const gradedAnswers = readAnswers(path.join(course, graded));
   const unpassedIds = questions.filter(({ result }) => result !== 'passed').map(({ id }) => id);
   const notebooks = SEARCHED_DIRECTORIES.flatMap((directory) => listNotebooks(course, directory));
-  return notebooks.flatMap((copy) => {
+  const copies = notebooks.filter((file) => file !== graded);
+  return copies.flatMap((copy) => {
     const answers = readAnswers(path.join(course, copy));
     const differs = (id: string): boolean =>
       answers.has(id) && answers.get(id) !== gradedAnswers.get(id);
@@ -58,7 +59,7 @@ function isSavedByLearner(name: string): boolean {
   return name.endsWith('.ipynb') && !isHidden && !isBackup;
 }
 
-/** Finds no answers in a file that is unreadable, damaged, or too large for the grader. */
+/** Returns a file's answers, or none if it is unreadable, damaged, or too large for the grader. */
 function readAnswers(file: string): Answers {
   try {
     const stats = statSync(file);

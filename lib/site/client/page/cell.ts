@@ -107,7 +107,7 @@ export class Cell {
     if (this.isShown && this.explanation) this.explanation.open = true;
   }
 
-  /** Adds to an error about missing names the code with which the course had defined them in this cell. */
+  /** If an error reports missing names that the course provided in the cell, this appends their code. */
   withProvidedCode(error: string): string {
     const { section, source } = this;
     // The advice about a missing check already has this code.

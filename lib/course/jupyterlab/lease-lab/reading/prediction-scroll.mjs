@@ -7,7 +7,7 @@ import { distanceToShow, ROUNDING_PX, viewOf } from '../common/scrolling.mjs';
 const CORRECT_OPTION = '**Right.**';
 
 /**
- * Returns the scroll that shows the selected cell, if it is a prediction. JupyterLab shows only the
+ * Returns how far to scroll to show the selected cell, if it is a prediction. JupyterLab shows only the
  * beginning of that cell, which may leave some options out of sight.
  *
  * @param {Panel} panel
@@ -21,8 +21,8 @@ export function distanceToPrediction(panel) {
 }
 
 /**
- * Returns how far down a window that begins at `top` can show the selected prediction. It returns
- * `undefined` if the selected cell isn't a prediction, or if its options wouldn't fit.
+ * Returns the selected prediction's lower edge, but no more than one window's height below `top`. It
+ * returns `undefined` if the selected cell isn't a prediction, or if its options end further down.
  *
  * @param {Panel} panel @param {number} top
  */
@@ -51,7 +51,7 @@ export function isUnseenPrediction(panel, cell) {
 }
 
 /**
- * Returns the scroll back to a prediction's question, if JupyterLab has passed it.
+ * Returns how far to scroll back to a prediction's question, if JupyterLab has passed it.
  *
  * @param {Panel} panel @param {Cell} cell
  */
