@@ -77,7 +77,13 @@ function cover({ content }, cellId, { isPrediction = false } = {}) {
     }
     // A prediction's folds are its options, so opening any of them answers it.
     const options = isPrediction ? text.querySelectorAll('details') : [];
-    for (const option of options) option.addEventListener('toggle', uncover);
+    for (const option of options) {
+      option.addEventListener('toggle', () => {
+        uncover();
+        // The explanation may end below the window, where the next Shift+Enter would pass it.
+        parts.at(-1)?.scrollIntoView({ block: 'nearest' });
+      });
+    }
   };
   button.onclick = () => {
     uncover();

@@ -53,11 +53,19 @@ describe("on a laptop's screen", needsBrowser, () => {
     await lab.scrollTo('md-predict-seat');
     const cell = await learner.cell('md-predict-seat');
     await cell.getByText('may give the answer away').waitFor();
+    await learner.scrollTo(cell.locator('summary').first(), 620);
     await cell.locator('summary').first().click();
     await learner.until('the rule is shown', async () =>
       /row locks protect only/.test(await cell.innerText()),
     );
     assert.doesNotMatch(await cell.innerText(), /may give the answer away/);
+    await learner.untilStill();
+    const rule = cell.locator('.jp-RenderedMarkdown > p').last();
+    assert.ok(
+      await learner.sees(rule, (await rule.boundingBox())!.height - 1),
+      'The rule is cut off.',
+    );
+    assert.ok(await learner.sees(cell.locator('summary').first()));
     await lab.close();
   });
 
