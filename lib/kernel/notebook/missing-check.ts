@@ -21,8 +21,8 @@ export interface Advice {
 const CHECK_IS_MISSING =
   "Your answer isn't checked, because this cell's check is missing or commented out.";
 
-const DESIGN_IS_ORIGINAL =
-  'The code below comes from the original design. If you pasted only a changed line, or renamed something, move your change into that code.';
+const CODE_IS_ORIGINAL =
+  'The code below comes from the original cell. If you pasted only a changed line, or renamed something, move your change into that code.';
 
 const UNCOMMENT_PUZZLE =
   "Your design isn't checked, because the call to `findTheRace` is commented out. Uncomment that call, and run the cell again.";
@@ -66,7 +66,8 @@ export function describeMissingCheck(
   // A second definition that stayed in a question's check would override the answer above it.
   const isTypedOver = isCourseCell && cell.trim() !== '';
   if (check.question && isTypedOver) sentences.push(adviceToMoveAnswer(check.question.answer));
-  if (check.puzzle && lost.definitions.length > 0) sentences.push(DESIGN_IS_ORIGINAL);
+  // A puzzle's fix or a review's decision may be a single line, which can't stand alone.
+  if (code) sentences.push(CODE_IS_ORIGINAL);
   return { text: [...sentences, text].join(' '), code };
 }
 

@@ -177,8 +177,9 @@ test('no shipped cell lacks a check, even if another notebook uses its id', need
   }
 });
 
-test('a restored design is called the original, because it still has its race', () => {
+test('a pasted line of a puzzle or a review has to move into the restored code', () => {
   const id = 'ts-const-failover-world-master-string-repli';
-  assert.match(describeMissingCheck(id, 'return copies >= replicas;')!.text, /original design/);
+  assert.match(describeMissingCheck(id, 'return copies >= replicas;')!.text, /original.*move your/);
+  assert.match(describeMissingCheck('ts-task-login', "decision: 'approve',")!.text, /move your/);
   assert.doesNotMatch(describeMissingCheck(id, 'function hasEnoughCopies() {}')!.text, /original/);
 });
