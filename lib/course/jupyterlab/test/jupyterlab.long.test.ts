@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { SAMPLE } from '../../../test/lessons/sample';
 import { needsBrowser } from '../../../test/needs';
+import { notebookOf, textOf } from '../../test/scratch';
 import { JupyterLab } from './jupyterlab';
 import { picturesIn, read, testLesson } from './jupyterlab-lesson';
 
@@ -228,8 +229,11 @@ test('the tabs of an exercise and its solution differ', needsBrowser, async () =
 });
 
 test('File > Download includes an edit that was made a moment ago', needsBrowser, async () => {
-  await lab.open(EXERCISE);
-  await lab.type('ts-answer', '// This is my latest edit.');
+  const metadata = { kernelspec: { name: 'tslab', display_name: 'TypeScript' } };
+  const notebook = { ...notebookOf({ mine: '' }), metadata };
+  writeFileSync(join(lab.folder, 'download.ipynb'), textOf(notebook));
+  await lab.open('download.ipynb');
+  await lab.type('mine', '// This is my latest edit.');
   const [download] = await Promise.all([
     lab.page.waitForEvent('download'),
     lab.command('docmanager:download'),
