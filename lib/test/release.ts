@@ -25,6 +25,7 @@ export const RELEASES = {
   '1.9.0': '1712f06',
   '1.10.0': '1ce20ba',
   '1.11.0': 'cd6d91b',
+  '1.11.1': '8099069',
 };
 
 const COMMITS = Object.values(RELEASES);
