@@ -106,9 +106,8 @@ function updateState() {
 function lineMerges() {
   const paths = findLineMerges('.').map(({ path }) => path);
   const found = paths.length === 0 && 'no notebook was damaged by a pull';
-  const fix = 'npm run update, which redoes the merge by cell and keeps your later edits';
-  const fault = `git merged these notebooks line by line: ${paths.join(', ')}`;
-  return { ...finding('merges', found, fix, fault), stops: false };
+  const fault = `git merged these notebooks line by line: ${paths.join(', ')}. An update redoes the merge by cell, and keeps your later edits.`;
+  return { ...finding('merges', found, 'npm run update', fault), stops: false };
 }
 
 /** A student can't repair a shared installation, so its fix is a request. @param {string} shared */
@@ -142,7 +141,7 @@ function installation() {
     isStamped ? `rm -rf ${directories} && npm start` : 'npm start';
   const isOutdated = existsSync('lib/dist') && !isCompiled(LIBRARY);
   const outdated = {
-    ...finding('compiled lib', false, 'npm start, which compiles it', 'older than its sources'),
+    ...finding('compiled lib', false, 'npm start', 'older than its sources'),
     stops: !library,
   };
   const platform = otherPlatformOf(PACKAGES.npm);

@@ -115,7 +115,7 @@ async function withWheels({ python, settings }, packages, run, install) {
     await run(python, ['-m', 'pip', 'wheel', ...options, ...packages], variables, report).catch(
       () => {
         throw new Error(
-          `pip couldn't download the Python packages. Check index-url (and its password), proxy and cert in "${python} -m pip config list", and the variable HTTPS_PROXY.`,
+          `pip couldn't download the Python packages. Check index-url (and its password), proxy and cert in "${quoteForShell(python)} -m pip config list", and the variable HTTPS_PROXY.`,
         );
       },
     );
@@ -123,4 +123,9 @@ async function withWheels({ python, settings }, packages, run, install) {
   } finally {
     rmSync(WHEELS, { recursive: true, force: true });
   }
+}
+
+/** @param {string} path @returns {string} */
+function quoteForShell(path) {
+  return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
 }

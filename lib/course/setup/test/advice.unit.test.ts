@@ -68,3 +68,23 @@ test("npm's setting engine-strict doesn't apply to the set-up", (t) => {
   setUp(course);
   assert.match(course.read('arguments'), / --engine-strict=false /);
 });
+
+test('the fix for an outdated library is only a command', (t) => {
+  const course = courseWith(t).write({ 'lib/dist/index.js': '' });
+  const { found, mend } = faultsIn(course).find(({ name }) => name === 'compiled lib')!;
+  assert.deepEqual([found, mend], ['older than its sources', 'npm start']);
+});
+
+for (const name of ['my course', "the team's $course"]) {
+  test(`the command that lists pip's settings runs in the directory "${name}"`, (t) => {
+    const course = Directory.scratch(t).at(name);
+    course.write({ '.venv/bin/python': '#!/bin/sh\necho "$@"', 'requirements.txt': '' });
+    course.sh('chmod +x .venv/bin/python');
+    const failToInstall = `import(process.argv[1])
+      .then(({ installUv }) => installUv('requirements.txt', () => Promise.reject()))
+      .catch(({ message }) => console.log(message))`;
+    const installer = resolve('lib/course/setup/python-packages.mjs');
+    const [, command] = course.run('node', '-e', failToInstall, installer).split('"');
+    assert.equal(course.sh(command), '-m pip config list\n');
+  });
+}

@@ -335,7 +335,8 @@ test("doctor adds a note that doesn't stop the course", (t) => {
   };
   const { ok, stops, found, mend } = finding();
   assert.deepEqual({ ok, stops }, { ok: false, stops: false });
-  assert.match(`${found} ${mend}`, /line by line: exercises\/1-.* npm run update/);
+  assert.match(found, /line by line: exercises\/1-/);
+  assert.equal(mend, 'npm run update');
   repair(mine);
   assert.equal(finding().ok, true);
 });
