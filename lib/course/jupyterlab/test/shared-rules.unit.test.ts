@@ -77,6 +77,10 @@ for (const quote of ["'", '"', '`']) {
     const text = quote + content + quote;
     COMMENTS.push([`${text}// B${quote}s note`, text]);
   }
+  // If an escaped mark could begin a string, an unclosed string would take quadratic time.
+  COMMENTS.push([`/\\${quote}/ // B${quote}s note`, `/\\${quote}/ `]);
+  // A mark that is never closed doesn't hide the comments after it.
+  COMMENTS.push([`/${quote}/ // note`, `/${quote}/ `]);
 }
 for (const [source, expected] of COMMENTS) {
   test(`without its comments, ${JSON.stringify(source)} is ${JSON.stringify(expected)}`, () => {

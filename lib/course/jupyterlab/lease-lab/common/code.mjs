@@ -9,8 +9,14 @@
 
 // Strings are matched too, so that the slashes in 'redis://host' don't begin a comment.
 const STRING = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\[^]|[^`\\])*`/;
+// An escaped quotation mark is skipped. Otherwise, each such mark in an unclosed string would start
+// another search for the string's end, which would take quadratic time.
+const ESCAPED_QUOTE = /\\['"`]/;
 const COMMENT = /\/\/.*|\/\*[^]*?(?:\*\/|$)/;
-const STRING_OR_COMMENT = new RegExp(`${STRING.source}|${COMMENT.source}`, 'g');
+const STRING_OR_COMMENT = new RegExp(
+  `${STRING.source}|${ESCAPED_QUOTE.source}|${COMMENT.source}`,
+  'g',
+);
 
 const QUESTION =
   /\bcheck\(\s*['"`](\d+\.\d+)['"`]\s*,\s*(?:([\w$]+)\s*(?:[,)!]|as\b|satisfies\b))?/;
