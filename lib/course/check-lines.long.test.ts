@@ -88,3 +88,26 @@ test("solved and pasted-over cells don't reach the table, even if a learner runs
     assert.equal(course.read(TABLE), before);
   }
 });
+
+test("a copied lesson leaves the original's entries alone, and make warns until it has its own ids", (t) => {
+  const course = madeCourse(t);
+  const before = course.read(TABLE);
+  const copy = 'notebooks/copy.ipynb';
+  const manifest = JSON.parse(course.read('lib/manifest.json'));
+  manifest.notebooks.unshift({ number: '02', file: copy, timeLimitSeconds: 120 });
+  course.write({
+    'lib/manifest.json': JSON.stringify(manifest),
+    [copy]: course.read(LESSON).replaceAll('checkSum', 'checkCopy'),
+  });
+  for (const numbers of [['02'], []]) {
+    const output = course.run(...MAKE, ...numbers);
+    assert.equal(course.read(TABLE), before);
+    assert.match(output, /Warning: .*notebooks\/copy.ipynb.*notebooks\/a.ipynb.*ts-task-sum/);
+  }
+  course.sh('git init; git add .');
+  course.run(...MAKE, '--check', '02');
+
+  course.write({ [copy]: course.read(copy).replace(/"id": "(ts-task-sum|puzzle)/g, '$&-copy') });
+  assert.doesNotMatch(course.run(...MAKE, '02'), /Warning/);
+  assert.equal(JSON.parse(course.read(TABLE))['ts-task-sum-copy'].check.callee, 'checkCopy');
+});

@@ -88,13 +88,15 @@ async def main() -> int:
 
 def make_check_lines(entries: list[dict], read: Callable[[Path], str | None], only_check: bool) -> bool:
     """Updates check-lines.json unless `only_check` is set, and returns whether it now agrees with these notebooks."""
-    notebooks = []
-    for entry in entries:
+    course = {}
+    # A copy takes the next free number, so this order puts it after its original.
+    for entry in sorted(find([]), key=by_number):
         with suppress(*UNREADABLE):  # The notebook's own run reports the fault.
             notebook = parse(read(source_of(entry)))
             # An exercise is made from its solution, because its own file may have a learner's answers.
-            notebooks.append(exercise_of(notebook) if "solution" in entry else notebook)
-    changed = find_changed_entries(notebooks)
+            course[str(source_of(entry))] = exercise_of(notebook) if "solution" in entry else notebook
+    files = [file for entry in entries if (file := str(source_of(entry))) in course]
+    changed = find_changed_entries(files, course)
     if not changed:
         return True
     if only_check:
@@ -169,6 +171,11 @@ def export(entries: list[dict], folder: Path, solved: bool) -> int:
             raise SystemExit(f"Can't make {file} from {source_of(entry)}: {error}") from None
         print(f"✓ {file}")
     return 0
+
+
+def by_number(entry: dict) -> tuple[int, str]:
+    number = str(entry["number"])
+    return len(number), number
 
 
 def source_of(entry: dict) -> Path:
