@@ -71,7 +71,18 @@ export function testVerdicts(site: Site): void {
     }
     await answer(task, pasted);
     const [imports, call] = await task.locator('.result code').allTextContents();
+    await type(task, [imports, pasted].join('\n'));
+    assert.deepEqual(await task.locator('.result code').allTextContents(), [imports, call]);
     assert.match(await answer(task, [imports, pasted, call].join('\n')), /^✓ Right/);
+    await type(task, pasted);
+    assert.match((await resultOf(task))!, /^\? Not checked/);
+
+    // A saved verdict replaces the advice without a run, and has to disappear after an edit too.
+    await run(task);
+    await type(task, [imports, pasted, call].join('\n'));
+    assert.match((await resultOf(task))!, /^✓ Right/);
+    await type(task, pasted);
+    assert.match((await resultOf(task))!, /^\? Not checked/);
   });
 
   test("a pasted answer's error shows the type that its cell has lost", async () => {

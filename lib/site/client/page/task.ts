@@ -14,6 +14,8 @@ export class Task {
   private hints?: HTMLElement;
   /** The `state` for which the result was last brought up to date. */
   private shown = '';
+  /** Whether the result is the advice on how to restore the task's check. */
+  private showsAdvice = false;
 
   constructor(
     private readonly cell: Cell,
@@ -30,8 +32,10 @@ export class Task {
     if (verdict?.result === 'passed') cell.cover?.remove();
     if (state === this.shown) return;
     this.shown = state;
+    if (mark.isUntouched || verdict) this.showsAdvice = false;
     if (mark.isUntouched) return cell.show({ html: this.courseResult });
-    // The reader needs a failure or an error while they fix it.
+    // The reader needs the advice, a failure or an error while they fix their code.
+    if (this.showsAdvice) return;
     if (!verdict && cell.verdictSymbol === '✗') return cell.markOutdated();
     if (verdict) this.showText(`${HEADS[verdict.result]} ${verdict.message}`);
     else this.showText(NOT_CHECKED, cell.part('error').textContent);
@@ -43,7 +47,8 @@ export class Task {
     // Text that was pasted from another task calls that task's check, and doesn't solve this one.
     const isOwnCheck = checkIn(cell.source) === checkIn(cell.draft.original);
     if (outcome.verdict && isOwnCheck) mark.save(outcome.verdict);
-    if (!outcome.verdict && cell.showIfUnchecked(outcome)) return;
+    this.showsAdvice = !outcome.verdict && cell.showIfUnchecked(outcome);
+    if (this.showsAdvice) return;
     const hasOnlyError = outcome.error && !outcome.html;
     const advice = outcome.stopped ? NOT_CHECKED : FIX_THE_ERROR;
     if (hasOnlyError && cell.verdictSymbol !== '✗') this.showText(advice, outcome.error);
