@@ -181,8 +181,10 @@ export class Executor {
       this.#history.record(cell, outline);
       return { error };
     };
-    if (!isHidden) this.#explainMissingCheck(cell);
-    if (!isHidden) this.#showNotice(adviceOnBareObject(source));
+    if (!isHidden) {
+      this.#explainMissingCheck(cell);
+      this.#showNotice(adviceOnBareObject(source, () => require('@lezer/javascript').parser));
+    }
     let compiled: CompiledCell;
     let outline: Outline;
     try {

@@ -7,6 +7,9 @@ const OBJECTS = [
   '{ balance, token };',
   '// Show both.\n{\n  balance: 1,\n  token: f(2),\n}\n',
   'const balance = 1;\n{ balance } // Show it.',
+  'let balance = 0;\nfor (const amount of [1, 2]) {\n  balance += amount;\n}\n{ balance }',
+  'const balance = 1\n{ balance }',
+  'const balance: number = Number(1)\n\n{ balance: 1, token: 2 }',
 ];
 const OTHERS = [
   '({ balance })',
@@ -15,6 +18,14 @@ const OTHERS = [
   '{ console.assert(1, 2) }',
   '{ outer: for (const a of []) break outer; }',
   'if (true) { balance }',
+  'if (true &&\n  true)\n{ balance }',
+  'if (true) {} else\n{ balance }',
+  'for (const balance of [1])\n{ balance }',
+  'while (false)\n{ balance }',
+  'function f(): void\n{ balance }',
+  'function f(): { balance: number } { balance }',
+  'const f = () =>\n{ balance }',
+  'interface Account\n{ balance: number }',
   '{}',
 ];
 

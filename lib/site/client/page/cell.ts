@@ -1,3 +1,4 @@
+import { parser } from '@lezer/javascript';
 import { HEADS, prose } from '../../../grade/checks/verdict';
 import { adviceOnBareObject } from '../../../kernel/compiler/bare-object';
 import { missingNamesIn } from '../../../kernel/compiler/names';
@@ -97,7 +98,7 @@ export class Cell {
 
   /** Shows the output or the error of a run. */
   show({ html, error = '', notices = [] }: Outcome): void {
-    this.showNotices(notices.concat(adviceOnBareObject(this.source) ?? []));
+    this.showNotices(notices.concat(adviceOnBareObject(this.source, () => parser) ?? []));
     this.part('error').textContent = error;
     if (error && !html) return this.markOutdated();
     this.part('result').classList.remove('old');
