@@ -46,7 +46,7 @@ describe('the lessons and the manuals', needsShipped(), () => {
 
   test('the addresses that the present and the released updaters print lead to the upgrade steps', () => {
     const [steps] = /\S+\.md\b/.exec(readFileSync('lib/course/update/update.mjs', 'utf8'))!;
-    assert.ok(headingsIn(steps).includes('From 0.1.0'), `${steps} has no upgrade steps.`);
+    assert.ok(headingsIn(steps).includes('For learners'), `${steps} has no upgrade steps.`);
     const manual = 'lib/course/README.md';
     const [, section] = /^## After an update\n(.*?)^#/ms.exec(markdownOf(manual))!;
     assert.ok(linksIn(manual, section).some(({ target }) => target === steps));
@@ -129,6 +129,23 @@ describe('the lessons and the manuals', needsShipped(), () => {
     }
   });
 });
+
+// An interactive zsh doesn't recognise comments, so it would pass their words to the command.
+for (const file of READMES) {
+  test(`${file}: no shell command that a reader may paste has a comment`, () => {
+    const comments = shellCommandsIn(file).filter((line) => /(^|[\s;])#/.test(line));
+    assert.deepEqual(comments, []);
+  });
+}
+
+/** Returns the lines of a manual's shell blocks, apart from scripts that begin with `#!` and are saved as files. */
+function shellCommandsIn(file: string): string[] {
+  return tokensOf(markdownOf(file)).flatMap((token) => {
+    if (token.type !== 'code' || token.text.startsWith('#!')) return [];
+    const isShell = !token.lang || ['sh', 'bash', 'zsh', 'shell', 'console'].includes(token.lang);
+    return isShell ? token.text.split('\n') : [];
+  });
+}
 
 function markdownOf(file: string): string {
   if (!file.endsWith('.ipynb')) return readFileSync(file, 'utf8');
