@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { startKernel } from '../../kernel/test/kernel';
 import { cellsOf, lessons, readNotebook, tasksOf } from './cells';
 
-/** These tasks use a helper from an earlier cell. */
+/** These tasks use a helper from an earlier cell. So does a copy of such a task, whose id has a suffix. */
 const EARLIER_CELLS: Record<string, string | undefined> = {
   'ts-task-fenced-deposit': 'ts-bad-deposit',
 };
@@ -15,7 +15,8 @@ for (const { file } of lessons) {
     test(`${file}: the stub is not attempted, and the folded answer is right`, async (t) => {
       const kernel = await startKernel({ folder: resolve('notebooks') });
       t.after(kernel.close);
-      const earlier = cellsOf(readNotebook(file)).find((cell) => cell.id === EARLIER_CELLS[id]);
+      const earlierId = Object.entries(EARLIER_CELLS).find(([task]) => id.startsWith(task))?.[1];
+      const earlier = cellsOf(readNotebook(file)).find((cell) => cell.id === earlierId);
       if (earlier) await kernel.runCell(earlier.id, earlier.source);
       assert.match((await kernel.runCell(id, stub)).output, /○ .*Not attempted/);
       // A wrong result has to reach the check, because a type error would name one of its own types.
