@@ -26,6 +26,7 @@ export const RELEASES = {
   '1.10.0': '1ce20ba',
   '1.11.0': 'cd6d91b',
   '1.11.1': '8099069',
+  '1.11.2': '47f5fed',
 };
 
 const COMMITS = Object.values(RELEASES);
