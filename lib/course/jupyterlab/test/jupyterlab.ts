@@ -16,6 +16,13 @@ import { writeShipped } from '../../../test/shipped';
 const STOP_TIMEOUT_MS = 60_000;
 const NO_NOTEBOOK = '/tree/data';
 
+/**
+ * JupyterLab redirects a second window to a path like this, but only if the first window replies within
+ * 200 to 500 ms. Otherwise, the second window restores the first window's tabs. A test that needs
+ * separate tabs therefore opens this path directly.
+ */
+export const SEPARATE_WORKSPACE = '/workspaces/auto-a?reset=1';
+
 /** The options of a plain JupyterLab, which finds both extensions where `npm run share` puts them. */
 export const AS_ON_A_HUB = [
   '--ip=127.0.0.1',
@@ -75,12 +82,16 @@ export class JupyterLab extends JupyterLabPage {
       await this.page.locator('.jp-Launcher:focus').waitFor();
   }
 
-  /** Opens the address that `npm start` prints in another tab of the same browser. */
-  async openWindow(): Promise<JupyterLabPage> {
+  /**
+   * Opens the address that `npm start` prints in another tab of the same browser.
+   *
+   * @param path is added to the address.
+   */
+  async openWindow(path = ''): Promise<JupyterLabPage> {
     const window = new JupyterLabPage();
     window.attach(await this.page.context().newPage());
     await window.page.setViewportSize(this.page.viewportSize()!);
-    await this.visit(window, '');
+    await this.visit(window, path);
     return window;
   }
 
@@ -113,7 +124,8 @@ export class JupyterLab extends JupyterLabPage {
 
   private async visit(window: JupyterLabPage, path: string): Promise<void> {
     await untilListening(this.address);
-    await window.page.goto(this.address.replace('?', `${path}?`));
+    const separator = path.includes('?') ? '&' : '?';
+    await window.page.goto(this.address.replace('?', path + separator));
     await window.untilRestored();
   }
 

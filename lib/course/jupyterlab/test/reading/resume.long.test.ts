@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { manifest } from '../../../../manifest';
 import { needsBrowser } from '../../../../test/needs';
-import { JupyterLab } from '../jupyterlab';
+import { JupyterLab, SEPARATE_WORKSPACE } from '../jupyterlab';
 import type { JupyterLabPage } from '../jupyterlab-page';
 import { Directory, notebookOf, textOf } from '../../../test/scratch';
 
@@ -40,8 +40,8 @@ describe('the place, tabs and kernels in JupyterLab', needsBrowser, () => {
         [...window.jupyterapp.shell.currentWidget.model.cells].find(({ type }) => type === 'code')
           .id,
     );
-  const untilNoted = (path: string) =>
-    lab.page.waitForResponse(
+  const untilNoted = (path: string, { page }: JupyterLabPage = lab) =>
+    page.waitForResponse(
       (reply) =>
         reply.url().includes('lease-lab-place') &&
         reply.request().postDataJSON()?.data.path === path,
@@ -128,11 +128,12 @@ while (!existsSync('go')) await new Promise((next) => setTimeout(next, 20));
     await lab.page.evaluate(() => window.jupyterapp.shell.currentWidget.sessionContext.shutdown());
     for (const path of lessons('02 04 01')) await lab.open(path);
     await untilOpen(lab, lessons('01 02 04'));
-    for (const path of lessons('02 04 06')) await lab.open(path);
   });
 
   test('a second window resumes, and keeps the kernel that the first one leaves behind', async () => {
-    const second = await lab.openWindow();
+    for (const path of lessons('02 04')) await lab.open(path);
+    await Promise.all([untilNoted(lesson('06')), lab.open(lesson('06'))]);
+    const second = await lab.openWindow(SEPARATE_WORKSPACE);
     await second.untilAt(lesson('06'));
     await second.page.getByRole('navigation', { name: 'Course' }).waitFor();
     await untilOpen(second, lessons('06'), lessons('02 04 06'));
@@ -141,8 +142,7 @@ while (!existsSync('go')) await new Promise((next) => setTimeout(next, 20));
     await untilOpen(lab, lessons('01 02 04'), lessons('01 02 04 06'));
 
     await second.page.bringToFront();
-    const noted = second.page.waitForResponse(/lease-lab-place/);
-    await Promise.all([noted, second.open(lesson('99'))]);
+    await Promise.all([untilNoted(lesson('99'), second), second.open(lesson('99'))]);
     await second.page.close();
   });
 
