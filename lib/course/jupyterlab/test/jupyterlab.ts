@@ -95,7 +95,11 @@ export class JupyterLab extends JupyterLabPage {
     return window;
   }
 
-  /** Ends JupyterLab, and starts it again as `npm start` does on the next day. */
+  /**
+   * Ends JupyterLab, and starts it again as `npm start` does on the next day. The extension may open the
+   * last notebook after this has returned, in front of any other notebook that a test has just opened.
+   * A test should therefore continue in the last notebook, and wait for it with `untilAt`.
+   */
   async restart(): Promise<void> {
     await this.page.goto('about:blank');
     await this.stopServer();
