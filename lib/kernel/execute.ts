@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { MessagePort } from 'node:worker_threads';
 import type { KernelMessage } from '@jupyterlab/services';
 import { codeBehind } from './notebook/code-behind';
@@ -7,6 +8,7 @@ import type { Prerequisite } from './notebook/earlier-cells';
 import {
   describeDiagnostics,
   describeError,
+  describeMovedFolder,
   describeOutdated,
   describeSyntaxError,
   STOPPED,
@@ -99,7 +101,7 @@ export class Executor {
       // JupyterLab's type requires a count, but JupyterLab would show it as if the cell had run.
       return { status: 'aborted' } as Reply<'execute_request'>;
     }
-    const { silent, store_history = true, stop_on_error = true } = request.content;
+    const { silent, store_history = true } = request.content;
     this.#isStopped = false;
     this.#ranFirst = {};
     const { error } = silent
@@ -109,17 +111,31 @@ export class Executor {
     const ranFirst = Object.keys(this.#ranFirst).length > 0 && { ranFirst: this.#ranFirst };
     const reply = { execution_count: this.#count, ...ranFirst };
     if (error) {
-      if (stop_on_error && !silent) this.#failure = { request, atMs: performance.now() };
+      this.#noteFailure(request);
       return { status: 'error', ...reply, ...error };
     }
     const user_expressions = await this.#evaluate(request.content.user_expressions ?? {});
     return { status: 'ok', ...reply, user_expressions, payload: [] };
   }
 
+  /** Ends a request for which `execute` itself has thrown, in the same way as a cell that has thrown. */
+  fail(request: Request<'execute_request'>, error: CellError): Reply<'execute_request'> {
+    // JupyterLab shows only an error that is published, and not the one in the reply.
+    if (!request.content.silent)
+      this.sockets.publish(request.header, { type: 'error', content: error });
+    this.#noteFailure(request);
+    return { status: 'error', execution_count: this.#count, ...error };
+  }
+
   /** Stops the cell that is running, or whose types are being checked. */
   stop(): Promise<void> {
     this.#isStopped = true;
     return stopMainThread(this.main);
+  }
+
+  #noteFailure(request: Request<'execute_request'>): void {
+    const { silent, stop_on_error = true } = request.content;
+    if (stop_on_error && !silent) this.#failure = { request, atMs: performance.now() };
   }
 
   #wasSentBeforeFailure({ header, receivedAtMs }: Request): boolean {
@@ -155,6 +171,9 @@ export class Executor {
     this.#isSilent = true;
     try {
       return await this.#run({ source, deletedCells: [], receivedAtMs: Date.now() }, 'cell');
+    } catch (error) {
+      // The protocol requires an error in one of the `user_expressions` to affect only its value.
+      return { error: describeError(error) };
     } finally {
       this.#isSilent = false;
     }
@@ -173,6 +192,7 @@ export class Executor {
 
   /** @param isHidden whether the code runs on another cell's behalf */
   async #run(cell: CellRequest, title: string, isHidden = false): Promise<Outcome> {
+    if (!existsSync(this.#folder)) return { error: describeMovedFolder(this.#folder) };
     const [{ compileCell }, { outlineOf, guessDeclaredNames }] = await this.#compiler;
     const { source, cellId } = cell;
     const refuse = (outline: Outline, error: CellError): Outcome => {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Directory, notebookOf, textOf } from '../course/test/scratch';
 import { readSavedCells } from './notebook/saved-cells';
-import { newKernel, type Shown, STARTS_SERVER, TYPE_ERROR } from './test/in-process';
+import { newKernel, type Shown, STARTS_SERVER, TYPE_ERROR, TYPES } from './test/in-process';
 
 test('a cell runs after the earlier cells that it needs, and they run only once', async () => {
   const { runInNotebook } = newKernel();
@@ -54,6 +54,14 @@ test('a failure aborts the requests that were already waiting, but no later requ
     replies.map(({ status, execution_count }) => `${status} ${execution_count}`),
     ['error 1', 'aborted undefined', 'ok 2'],
   );
+});
+
+test("if the kernel's own code throws for a user expression, only that value is an error", async (t) => {
+  const check = async (source: string) => (source.includes('bad') ? assert.fail('a bug') : []);
+  t.mock.method(TYPES, 'check', check);
+  const content = { code: '1', user_expressions: { first: 'bad', second: '2' } };
+  const { status, user_expressions: values } = await newClient()('', { content });
+  assert.deepEqual([status, values.first.evalue, values.second.status], ['ok', 'a bug', 'ok']);
 });
 
 type Cell = [id: string, code: string, deletedCells?: string[]];

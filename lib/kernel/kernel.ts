@@ -112,10 +112,17 @@ async function handleRequest<Type extends RequestType>(
   publishStatus(header, 'busy');
   try {
     reply(await handlers[type](request));
-  } catch (error) {
-    reply({ status: 'error', ...describeError(error) });
+  } catch (thrown) {
+    const error = describeError(thrown);
+    reply(
+      isExecuteRequest(request) ? executor.fail(request, error) : { status: 'error', ...error },
+    );
   }
   publishStatus(header, 'idle');
+}
+
+function isExecuteRequest(request: Request): request is Request<'execute_request'> {
+  return request.header.msg_type === 'execute_request';
 }
 
 function publishStatus(parent: Header, execution_state: 'busy' | 'idle'): void {

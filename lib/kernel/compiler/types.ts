@@ -64,8 +64,7 @@ export class Types {
   /** Returns the type errors that a cell would have if it ran now, or `undefined` if the server isn't running. */
   async check(source: string, names: DeclaredName[]): Promise<Diagnostic[] | undefined> {
     // A cell may import the files beside its notebook, and the server doesn't watch them for changes.
-    const localFiles = readdirSync(this.folder).filter((file) => /\.(ts|json)$/.test(file));
-    await this.#server.reread(localFiles);
+    await this.#server.reread(filesBeside(this.folder));
     await this.#server.change('cell.ts', this.#moduleOf(source, names));
     const report = await this.#server.ask('diagnostic', 'cell.ts');
     const lines = source.split('\n');
@@ -199,5 +198,26 @@ export class Types {
         await this.#server.close(`${file}.ts`);
       }
     }
+  }
+}
+
+/**
+ * Lists the TypeScript and JSON files in a directory and directly in its subdirectories. It goes no
+ * deeper, because a notebook may be in a large directory, and every cell waits for this list.
+ */
+function filesBeside(folder: string): string[] {
+  const names = namesIn(folder);
+  const nested = names.flatMap((name) =>
+    namesIn(path.join(folder, name)).map((inner) => path.join(name, inner)),
+  );
+  return [...names, ...nested].filter((file) => /\.(ts|json)$/.test(file));
+}
+
+/** Returns no names if the path isn't a directory that can be read. */
+function namesIn(directory: string): string[] {
+  try {
+    return readdirSync(directory);
+  } catch {
+    return [];
   }
 }

@@ -34,6 +34,17 @@ export function describeUncaught(thrown: unknown): CellError {
   return { ...error, traceback: [...error.traceback, advice] };
 }
 
+/** Returns the message for a kernel whose directory no longer exists. */
+export function describeMovedFolder(folder: string): CellError {
+  const problem = `This cell was not run, because the folder ${folder} has been renamed, moved or deleted since the kernel started in it.`;
+  const traceback = [
+    problem,
+    'Give the folder its old name and place again, and then rerun this cell.',
+    "To keep the change instead, choose Kernel > Shut Down Kernel, close the notebook, and open it again. Don't restart the kernel, because a restart needs the old folder too.",
+  ];
+  return { ename: 'MovedFolder', evalue: problem, traceback };
+}
+
 /** Code can assign any value to an error's name or message, but the protocol requires strings. */
 function asString(value: unknown): string {
   return typeof value === 'string' ? value : inspect(value);
@@ -45,6 +56,8 @@ const RUN_ABOVE =
   'If another cell defines this name, the cells above have to run first. To run them, choose Run > Run All Above Selected Cell.';
 const MOVE_BACK =
   "This notebook imports '../lib', so it runs only in a directory beside the course's lib. Move it back into notebooks or exercises, and then shut down its kernel and open it again.";
+const IMPORT_ONE_LIBRARY =
+  "These types differ only because one was imported from a file of the library, such as '../lib/index'. Import both from '../lib' instead.";
 
 /** Returns the message for a cell's first five type errors, each with the line that it refers to. */
 export function describeDiagnostics(
@@ -63,7 +76,14 @@ export function describeDiagnostics(
   if (diagnostics.some(({ message }) => message.startsWith("Cannot find module '../lib'"))) {
     traceback.push(MOVE_BACK);
   }
+  if (diagnostics.some(mixesSourceAndCompiledTypes)) traceback.push(IMPORT_ONE_LIBRARY);
   return { ename: 'TypeScriptError', evalue: diagnostics[0].message, traceback };
+}
+
+/** The type check reads `'../lib'` from `lib/dist`, but `'../lib/index'` from the library's sources. */
+function mixesSourceAndCompiledTypes({ message }: Diagnostic): boolean {
+  const [, file] = /\/lib\/dist\/([^"]+")/.exec(message) ?? [];
+  return file !== undefined && message.includes(`/lib/${file}`);
 }
 
 /** Returns the first name that TypeScript couldn't find. */

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { types } from 'node:util';
 import vm from 'node:vm';
 import { addSourceMaps } from './errors';
+import { adviceOnImport, sourceFileOf, withoutLibraryIndex } from './import-paths';
 
 /** Loads the packages and the local TypeScript files that cells import. */
 export class Modules {
@@ -29,10 +30,19 @@ export class Modules {
 
   /** @param loading the exports so far of the files that are still loading, which a circular import gets */
   async #import(name: string, from: string, loading: Record<string, object> = {}) {
+    try {
+      return await this.#load(withoutLibraryIndex(name, from), from, loading);
+    } catch (error) {
+      const advice = adviceOnImport(name, from);
+      throw advice ? new Error(advice, { cause: error }) : error;
+    }
+  }
+
+  async #load(name: string, from: string, loading: Record<string, object>): Promise<unknown> {
     if (name in this.provided) return this.provided[name];
-    const file = path.resolve(from, '..', name.replace(/(\.[jt]s)?$/, '.ts'));
-    const changedAtMs = modifiedTimeOf(file);
-    if (name.startsWith('.') && changedAtMs) {
+    const file = sourceFileOf(name, from);
+    const changedAtMs = file && modifiedTimeOf(file);
+    if (file && changedAtMs) {
       const loaded = this.#files.get(file) ?? { changedAtMs, module: this.#run(file, loading) };
       this.#files.set(file, loaded);
       return loading[file] ?? loaded.module;

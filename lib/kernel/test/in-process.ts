@@ -13,7 +13,8 @@ import type { Types } from '../compiler/types';
 export const TYPE_ERROR = '// type error';
 /** A cell with this statement counts as having started a server. */
 export const STARTS_SERVER = 'const runningServer = true;';
-const TYPES: Pick<Types, 'check' | 'keep'> = {
+/** Stands in for the type checker. */
+export const TYPES: Pick<Types, 'check' | 'keep'> = {
   check: async (source) =>
     source.includes(TYPE_ERROR) ? [{ message: 'Wrong type.', code: 1, line: 1, column: 1 }] : [],
   keep: async () => {},

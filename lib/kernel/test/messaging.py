@@ -2,6 +2,8 @@
 
 import json
 import unittest
+from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import timedelta
 from typing import Any
 
@@ -47,6 +49,11 @@ def send_comm_message(msg_type: str, content: Message) -> list[tuple[str, Messag
     """Sends a message that has no reply, and returns what the kernel published because of it."""
     message = client.session.msg(msg_type, content)
     client.shell_channel.send(message)
+    return published_for(message)
+
+
+def published_for(message: Message) -> list[tuple[str, Message]]:
+    """Returns what the kernel published because of the latest message, whose reply must already have been read."""
     next_id = client.kernel_info()
     published = []
     while (each := client.get_iopub_msg(timeout=60))["parent_header"]["msg_id"] != next_id:
@@ -54,6 +61,16 @@ def send_comm_message(msg_type: str, content: Message) -> list[tuple[str, Messag
             published.append((each["msg_type"], each["content"]))
     assert client.get_shell_msg(timeout=60)["parent_header"]["msg_id"] == next_id
     return published
+
+
+@contextmanager
+def unreadable_metadata() -> Iterator[None]:
+    """Makes the kernel's own code throw for each cell, because it can't convert this cell's code to a string."""
+    client.session.metadata = {"codeOfCells": {"a": {"toString": None}}}
+    try:
+        yield
+    finally:
+        client.session.metadata = {}
 
 
 class Messaging(unittest.TestCase):
@@ -92,6 +109,32 @@ class Messaging(unittest.TestCase):
     def test_without_stop_on_error_the_queue_runs(self) -> None:
         replies = replies_to(send_all("throw 1", "2", stop_on_error=False))
         self.assertEqual([reply["status"] for reply in replies], ["error", "ok"])
+
+    def test_an_error_in_the_kernels_own_code_is_published_once(self) -> None:
+        with unreadable_metadata():
+            reply, published = execute("1")
+        self.assertEqual((reply["status"], reply["ename"], published), ("error", "TypeError", ["error"]))
+        self.assertEqual(set(reply), {"status", "execution_count", "ename", "evalue", "traceback"})
+
+    def test_an_error_in_the_kernels_own_code_is_not_published_for_a_silent_cell(self) -> None:
+        with unreadable_metadata():
+            reply, published = execute("1", silent=True)
+        self.assertEqual((reply["status"], published), ("error", []))
+
+    def test_an_error_in_the_kernels_own_code_aborts_the_queue(self) -> None:
+        # The first cell waits until it is stopped, so the others are in the queue by then.
+        ids = send_all("console.log(1); await new Promise(() => {})", stop_on_error=False)
+        with unreadable_metadata():
+            ids += send_all("2")
+        ids += send_all("3")
+        stop_when_it_prints(ids[0])
+        self.assertEqual([reply["status"] for reply in replies_to(ids)], ["error", "error", "aborted"])
+
+    def test_a_failed_completion_publishes_no_output(self) -> None:
+        request = client.session.msg("complete_request", {"code": None, "cursor_pos": 0})
+        client.shell_channel.send(request)
+        self.assertEqual(client.get_shell_msg(timeout=60)["content"]["status"], "error")
+        self.assertEqual([msg_type for msg_type, _ in published_for(request)], ["status", "status"])
 
     def test_buffers_are_not_signed(self) -> None:
         client.session.send(client.shell_channel.socket, "kernel_info_request", {}, buffers=[b"\x00\xff"])
