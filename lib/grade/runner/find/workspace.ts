@@ -32,12 +32,15 @@ export async function createWorkspace(
 
 /**
  * Returns the source with every import of the library changed to `../lib`. A notebook that has been
- * moved may import it by another path, such as `./lib` or `/home/a/course/lib`.
+ * moved may import it by another path, such as `./lib` or `/home/a/course/lib/index`.
  */
 export function withCourseImport(source: string, notebook: FileEntry): string {
-  const isOwnFile = (specifier: string): boolean =>
-    specifier !== LIBRARY &&
-    ['.ts', '.js'].some((ending) => fileNamedIn(notebook, specifier + ending));
+  const exists = (file: string): boolean => fileNamedIn(notebook, file) !== undefined;
+  const isOwnFile = (specifier: string): boolean => {
+    const lib = specifier.replace(/\/(index(\.[jt]s)?)?$/, '');
+    if (lib === LIBRARY || exists(`${lib}/course/run.mjs`)) return false;
+    return ['.ts', '.js', '/index.ts', '/index.js'].some((ending) => exists(lib + ending));
+  };
   return source.replace(PATH_TO_LIB, (specifier) => (isOwnFile(specifier) ? specifier : LIBRARY));
 }
 
@@ -47,7 +50,8 @@ export function withCourseImport(source: string, notebook: FileEntry): string {
  */
 const LIBRARY = '../lib';
 
-const PATH_TO_LIB = /(?<=\bfrom\s?['"])[./][^'"\n]{0,300}(?<=\/)lib\/?(?=['"])/g;
+const PATH_TO_LIB =
+  /(?<=\bfrom\s?['"])[./][^'"\n]{0,300}(?<=\/)lib(\/|\/index(\.[jt]s)?)?(?=['"])/g;
 
 const LINKS = new Map([
   ['lib', path.join(LIBRARY_ROOT, 'lib')],
@@ -97,7 +101,8 @@ async function referencedFiles(
 function candidatesFor(specifier: string): string[] {
   if (specifier === LIBRARY) return [];
   const stem = specifier.replace(/\.js$/, '');
-  return [specifier, ...['.ts', '.js', '.json', '/index.js'].map((ending) => stem + ending)];
+  const endings = ['.ts', '.js', '.json', '/index.ts', '/index.js'];
+  return [specifier, ...endings.map((ending) => stem + ending)];
 }
 
 function fileNamedIn(from: FileEntry, relativePath: string): Entry | undefined {

@@ -34,3 +34,28 @@ test('answers to two exercises count, and may come from files beside the noteboo
   );
   assert.equal(of, 26);
 });
+
+test("answers may import a directory's index, whether it is the library's or the learner's", async (t) => {
+  const directory = directoryWith(t, {
+    'a.ipynb': notebookOf(
+      "import { check } from '../lib/index'; import { FakeClock } from '../../lib/index.js';",
+      "import { ordering } from './helpers'; import { own } from './lib';",
+      "import { timeline } from './clone/lib/index.ts';",
+      "void [FakeClock, timeline]; const refutation = own; await check('1.7', refutation);",
+      // This answer counts only if `check` is the grader's own, which records its argument.
+      "await check('1.5', ordering);",
+    ),
+    'helpers/index.ts': "export * from './ordering';",
+    'helpers/ordering.ts':
+      "import { FakeClock } from '../../lib/index'; new FakeClock(); export const ordering = 'APABBAB';",
+    'lib/index.ts': "export const own: string = 'AAAPBBBBA';",
+    'clone/lib/index.ts': "throw new Error('The grader has to use its own library.');",
+    'clone/lib/course/run.mjs': '',
+  });
+  const { questions } = await gradeNotebook(path.join(directory, 'a.ipynb'));
+  const tried = questions.filter(({ result }) => result !== 'not attempted');
+  assert.deepEqual(
+    tried.map(({ id, result }) => `${id} ${result}`),
+    ['1.5 passed', '1.7 passed'],
+  );
+});

@@ -27,7 +27,9 @@ export async function importModule(name: string): Promise<object> {
   return { ...module, default: module };
 }
 
-const bare = (name: string) => name.replace(/^node:/, '');
+/** Returns the name under which `MODULES` lists a module that has several names. */
+const bare = (name: string): string =>
+  name.replace(/^node:/, '').replace(/(?<=^\.\.\/lib)\/(index(\.[jt]s)?)?$/, '');
 
 function refusing(name: string): [string, () => never] {
   const refuse = () => {
