@@ -68,8 +68,11 @@ test('--check fails for an outdated table, and only make rewrites it', (t) => {
   const current = course.read(TABLE);
   const outdated = current.replace('type Sum = number', 'type Sum = string');
   course.write({ [TABLE]: outdated });
-  const { status, stdout } = course.attempt(...MAKE, '--check', '01');
-  assert.match(stdout, /check-lines.json is out of date for ts-task-sum\./);
+  const { status, stdout } = course.attempt(...MAKE, '--check', '01', '1');
+  assert.match(
+    stdout,
+    /check-lines.json is out of date for ts-task-sum\. Run `npm run make -- 01`/,
+  );
   assert.deepEqual([status, course.read(TABLE)], [1, outdated]);
   course.run(...MAKE, '01');
   assert.equal(course.read(TABLE), current);

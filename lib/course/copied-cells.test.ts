@@ -34,6 +34,11 @@ for (const [state, original] of Object.entries({
   });
 }
 
+test("a copy gets a warning if its id is in the table, even if the copy isn't a task any more", () => {
+  const sources = { 'a.ipynb': task('checkToken'), 'b.ipynb': 'const answer = 1;' };
+  assert.match(make(['b.ipynb'], 'ts-task-token', sources).warning, /b\.ipynb.*ts-task-token/);
+});
+
 test('a task that has a copy can still change its entry', () => {
   const sources = { 'a.ipynb': task('checkNew'), 'b.ipynb': task('checkCopy') };
   assert.equal(make(Object.keys(sources), 'ts-task-new', sources).check, 'checkNew');

@@ -20,7 +20,7 @@ import nbformat
 from nbclient import NotebookClient
 from nbclient.exceptions import CellExecutionError, DeadKernelError
 
-from check_lines import CHECK_LINES, find_changed_entries, save_entries
+from check_lines import CHECK_LINES, find_changed_entries, find_owners, save_entries
 from exercise import exercise_of, without_marks
 from needs import prepare_programs, reason_not_to_run, reason_to_skip
 from notebooks import committed, find, is_unedited, read_notebook, replace_keeping_copy, stamped, text_of, write
@@ -100,7 +100,13 @@ def make_check_lines(entries: list[dict], read: Callable[[Path], str | None], on
     if not changed:
         return True
     if only_check:
-        print(f"✗ {CHECK_LINES} is out of date for {', '.join(changed)}. Run `npm run make`, and `git add` its results.")
+        owners = find_owners(course)
+        outdated = {owners[cell_id] for cell_id in changed}
+        numbers = " ".join(entry["number"] for entry in entries if str(source_of(entry)) in outdated)
+        print(
+            f"✗ {CHECK_LINES} is out of date for {', '.join(changed)}. "
+            f"Run `npm run make -- {numbers}`, and `git add` its results."
+        )
         return False
     save_entries(changed)
     print(f"{CHECK_LINES} was updated for {', '.join(changed)}.", flush=True)

@@ -19,7 +19,8 @@ def find(numbers: list[str]) -> list[dict]:
     entries = MANIFEST["notebooks"]
     for number in numbers:
         if not any(matches(entry, number) for entry in entries):
-            raise SystemExit(f"There's no notebook {number}, only {', '.join(each['number'] for each in entries)}.")
+            listed = ", ".join(each["number"] for each in entries)
+            raise SystemExit(f"There's no notebook {number} in lib/manifest.json, which lists only {listed}.")
     return [entry for entry in entries if not numbers or any(matches(entry, number) for number in numbers)]
 
 

@@ -81,10 +81,12 @@ describe('the lessons and the manuals', needsShipped(), () => {
     ['the short path', lessons.filter(({ shortPath }) => shortPath)],
   ] as const) {
     test(`links lead through ${name}, from each lesson to the next`, () => {
-      const deadEnds = route
-        .slice(0, -1)
-        .filter(({ file }, i) => !linksIn(file).some(({ target }) => target === route[i + 1].file));
-      assert.deepEqual(deadEnds, []);
+      const missing = route.slice(0, -1).flatMap(({ file }, i) => {
+        const next = route[i + 1].file;
+        if (linksIn(file).some(({ target }) => target === next)) return [];
+        return `${file} has no link to ${next}. Add the link, and then run \`npm run make -- ${route[i].number}\`.`;
+      });
+      assert.ok(missing.length === 0, missing.join('\n'));
       assert.equal(route.at(-1)!.file, SUMMARY);
     });
   }

@@ -12,7 +12,7 @@ test(
     const rows = git('ls-files', '--stage', '*.ipynb', 'data').trim().split('\n');
     const staged = Object.fromEntries(rows.map((row) => [row.split('\t')[1], row.split(' ')[1]]));
     const advice =
-      'List each notebook in the manifest, run `npm run make`, and `git add` its results.';
+      'List each notebook in the manifest, run `npm run make -- NUMBER` for each that differs, and `git add` its results.';
     const files = new Set([...NOTEBOOKS, ...Object.keys(staged), ...Object.keys(SHIPPED_IDS)]);
     const different = [...files].filter(
       (file) => !staged[file] || staged[file] !== SHIPPED_IDS[file],

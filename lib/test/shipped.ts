@@ -46,7 +46,7 @@ export function needsShipped(files: string[] = NOTEBOOKS): { skip: string | fals
   const lost = files.find((file) => !findShipped(file));
   if (!lost) return { skip: false };
   return {
-    skip: `${lost} has changed, and its shipped version can't be found. Run the tests in a fresh copy of the course or, if you maintain the course, run \`npm run make\`.`,
+    skip: `${lost} has changed, and its shipped version can't be found. Run the tests in a fresh copy of the course or, if you maintain the course, run \`npm run make -- NUMBER\` with the notebook's number.`,
   };
 }
 
