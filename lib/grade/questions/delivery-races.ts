@@ -127,20 +127,36 @@ type Day = Row<{ isClosed: boolean; total: number; transfers: number[] }>;
 type Payouts = Record<string, number>;
 const PAYOUTS: Payouts[] = [{}, { C: 30 }, { C: 20, D: 20 }];
 
+/** How a day is at the start of a race. */
+interface Start {
+  isClosed: boolean;
+  total: number;
+}
+
 /**
- * The races of question 3.6, with every group of up to three workers, smallest first. Nobody closes
- * a day that starts closed, because an answer may have its own way to mark a day as paid.
+ * The races of question 3.6. An empty day gets at most two workers, because that is enough to show
+ * whether it was closed, and races of three workers take most of the check's time.
  */
-export const payoutRaces: Race<Day>[] = [1, 2, 3].flatMap((size) =>
-  PAYOUTS.flatMap((payouts) => {
+export const payoutRaces: Race<Day>[] = [
+  ...[1, 2, 3].flatMap((size) => payoutRacesOf(size, 70)),
+  ...[1, 2].flatMap((size) => payoutRacesOf(size, 0)),
+];
+
+/**
+ * Returns a race for every group of this many workers. Nobody closes a day that starts closed,
+ * because an answer may have its own way to mark a day as paid.
+ */
+function payoutRacesOf(size: number, total: number): Race<Day>[] {
+  return PAYOUTS.flatMap((payouts) => {
     const closers = [[], ['A'], ['A', 'B']][size - Object.keys(payouts).length];
     if (!closers) return [];
     const starts = closers.length > 0 ? [false] : [false, true];
-    return starts.map((isClosed) => payoutRace(isClosed, closers, payouts));
-  }),
-);
+    return starts.map((isClosed) => payoutRace({ isClosed, total }, closers, payouts));
+  });
+}
 
-function payoutRace(isClosed: boolean, closers: string[], payouts: Payouts): Race<Day> {
+function payoutRace(start: Start, closers: string[], payouts: Payouts): Race<Day> {
+  const { isClosed } = start;
   const clients: Race<Day>['clients'] = {};
   for (const worker of closers) clients[worker] = { method: 'close' };
   for (const [worker, amount] of Object.entries(payouts))
@@ -149,15 +165,15 @@ function payoutRace(isClosed: boolean, closers: string[], payouts: Payouts): Rac
     worker in payouts ? `${worker} books ${payouts[worker]}` : `${worker} closes the day`,
   );
   return {
-    setting: `In this run, the day starts ${isClosed ? 'closed' : 'open'}, with a total of 70. ${new Intl.ListFormat('en-GB').format(plans)}.`,
-    resource: () => new Row({ isClosed, total: 70, transfers: [] as number[] }, { transfers: [] }),
+    setting: `In this run, the day starts ${isClosed ? 'closed' : 'open'}, with a total of ${start.total}. ${new Intl.ListFormat('en-GB').format(plans)}.`,
+    resource: () => new Row({ ...start, transfers: [] as number[] }, { transfers: [] }),
     clients,
     faults: { lost: closers.length > 0 ? 2 : 0 },
     maxOrderings: closers.length === 2 && payouts.C ? undefined : 1_000,
     describeViolation(day, returned) {
-      if (closers.length > 0) return paidOnce(day, payouts, returned);
+      if (closers.length > 0) return paidOnce(day, start, payouts, returned);
       const { total } = day.read();
-      const expected = isClosed ? 70 : 70 + sum(Object.values(payouts));
+      const expected = start.total + (isClosed ? 0 : sum(Object.values(payouts)));
       if (total !== expected)
         return `The total should be ${expected}, but it is ${mention(total)}.`;
       const wrong = Object.keys(payouts).find((worker) => Boolean(returned[worker]) === isClosed);
@@ -169,20 +185,32 @@ function payoutRace(isClosed: boolean, closers: string[], payouts: Payouts): Rac
   };
 }
 
-function paidOnce(day: Day, payouts: Payouts, returned: Returned): string | undefined {
+function paidOnce(
+  day: Day,
+  start: Start,
+  payouts: Payouts,
+  returned: Returned,
+): string | undefined {
   const wrong = day.changes.find((row) => !Array.isArray(row.transfers ?? []));
   if (wrong) return `\`transfers\` has to be a list, but it is ${quoteValue(wrong.transfers)}.`;
   const transfers = day.changes.flatMap((row) => row.transfers ?? []);
   const paid = transfers.map(mention).join(' and ') || 'nothing';
+  const booked = Object.keys(payouts).filter((worker) => returned[worker]);
+  const expected = start.total + sum(booked.map((worker) => payouts[worker]));
+  const { isClosed, total } = day.read();
+  if (start.total === 0 && transfers.length === 0) {
+    // If nothing is owed, making no transfer is as good as a transfer of 0.
+    if (expected === 0 && total === 0) return undefined;
+    if (!isClosed) {
+      return `The day is still open, and the bank never paid its total of ${mention(total)}. \`close\` has to close a day even if its total is 0, so that \`book\` rejects a later payout.`;
+    }
+  }
   if (transfers.length !== 1) {
     return `The bank paid ${paid}, but it should receive exactly one transfer for the day.`;
   }
-  const { total } = day.read();
   if (total !== transfers[0] && total !== 0) {
     return `The day's total is ${mention(total)}, but the bank paid ${paid}. The transfer has to include exactly the payouts that were booked.`;
   }
-  const booked = Object.keys(payouts).filter((worker) => returned[worker]);
-  const expected = 70 + sum(booked.map((worker) => payouts[worker]));
   if (transfers[0] === expected) return undefined;
   return `\`book\` returned \`true\` to ${booked.join(' and ') || 'no worker'}, so the bank should pay ${expected}, but it paid ${paid}.`;
 }

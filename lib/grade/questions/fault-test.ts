@@ -238,7 +238,7 @@ const BROKEN_IMPORTERS: Record<keyof typeof brokenImporters, BrokenImporter> = {
   "a late pod releases the next pod's lock": {
     bug: "ignores the token on release, so a stale pod releases the next holder's lock",
     remedy:
-      "keep the second pod frozen at `'before-release'` until the stale pod has finished, and assert that `expires_at` in `import_lock` hasn't changed",
+      "keep the second pod frozen at `'before-release'` while the stale pod resumes. After the stale pod's `outcome()` has returned, read `expires_at` from `import_lock` again, and assert that it hasn't changed",
   },
   'the pod checks its lease, then writes': {
     bug: 'only confirms that its lease is valid before it writes, so a pod that then pauses can still make a stale write',

@@ -55,6 +55,16 @@ test('a test that compares too few columns is told what to add', async () => {
   assert.match(message, /`expires_at`/);
 });
 
+test('a test whose second snapshot is too early is told when to take it', async () => {
+  // This snapshot comes even before `resume`, so that it is too early however fast the pod is.
+  const source = modelWith('assert.deepEqual(await tables(),', 'assert.deepEqual(early,').replace(
+    'await late.resume();',
+    'const early = await tables(); $&',
+  );
+  const { message } = await judged(question, source);
+  assert.match(message, /After the stale pod's `outcome\(\)` has returned, read `expires_at`/);
+});
+
 test('a test that misses a partial import is told about the freeze point only if that is its mistake', async () => {
   const columns = modelWith('SELECT *', 'SELECT file, prices, expires_at');
   const early = modelWith("'before-write'", "'after-acquire'");

@@ -270,6 +270,11 @@ export const exercise3: Record<string, Answers> = {
         'total: 0, transfers',
         'exactly one transfer',
       ],
+      '`close` closes an empty day': [
+        'if (row.isClosed) return;\n      return { ...row, isClosed: true, transfers',
+        'if (row.total <= 0) return;\n      return { isClosed: true, total: 0, transfers',
+        '`close` has to close a day even if its total is 0',
+      ],
       'Concurrent payouts are both added': [
         'const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: row.total',
         'const { total } = await day.read();\n    const { isClosed } = await day.update((row) => {\n      if (row.isClosed) return;\n      return { ...row, total: total',
@@ -310,6 +315,12 @@ export const exercise3: Record<string, Answers> = {
         '`book` returned `true` to C, so the bank should pay 100, but it paid 70.',
       ],
       ['row.total + amount', 'row.total + 30', 'it is 130.', 'slow'],
+      [
+        'if (row.isClosed) return;\n      return { ...row, isClosed',
+        'if (row.isClosed && row.total > 0) return;\n      return { ...row, isClosed',
+        'The bank paid 0 and 0, but',
+        'slow',
+      ],
     ],
   },
   '3.7': {
