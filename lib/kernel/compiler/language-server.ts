@@ -20,6 +20,9 @@ const SETTINGS = {
   tsserver: { automaticTypeAcquisition: { enabled: false } },
 };
 
+/** The protocol's `FileChangeType.Created`. */
+const FILE_CREATED = 1;
+
 const MARKDOWN = {
   contentFormat: ['markdown'],
   signatureInformation: { documentationFormat: ['markdown'] },
@@ -57,9 +60,11 @@ export class LanguageServer {
     return this.#notify('textDocument/didClose', { textDocument: this.#id(file) });
   }
 
-  /** Tells the server to read these files from disk again, because they may have changed. */
+  /** Tells the server to read these files from disk again, because they may be new or have changed. */
   reread(files: string[]): Promise<void> {
-    const changes = files.map((file) => ({ ...this.#id(file), type: 2 }));
+    // Undocumented: The server rereads a known file that is reported as created, but it ignores a
+    // file in a new directory that is reported as changed.
+    const changes = files.map((file) => ({ ...this.#id(file), type: FILE_CREATED }));
     return this.#notify('workspace/didChangeWatchedFiles', { changes });
   }
 
