@@ -37,7 +37,7 @@ for (const name of ['../lib/', '../lib/index', '../lib/index.js', '../lib/index.
 
 test("a type error that comes from mixing '../lib/index' with '../lib' says what to import", async () => {
   const use = 'const clock: library.FakeClock = new FakeClock();';
-  const advice = /Import both from '\.\.\/lib' instead/;
+  const advice = /Write '\.\.\/lib' instead/;
   assert.match(await run(`import { FakeClock } from '../lib/index'; ${use}`), advice);
   assert.doesNotMatch(await run(`class FakeClock {} ${use}`), advice);
 });

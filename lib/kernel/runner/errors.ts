@@ -57,7 +57,7 @@ const RUN_ABOVE =
 const MOVE_BACK =
   "This notebook imports '../lib', so it runs only in a directory beside the course's lib. Move it back into notebooks or exercises, and then shut down its kernel and open it again.";
 const IMPORT_ONE_LIBRARY =
-  "These types differ only because one was imported from a file of the library, such as '../lib/index'. Import both from '../lib' instead.";
+  "These types differ only because one of the imports names a file of the library, such as '../lib/index'. Write '../lib' instead.";
 
 /** Returns the message for a cell's first five type errors, each with the line that it refers to. */
 export function describeDiagnostics(
