@@ -42,7 +42,10 @@ export function testExercises(format: number, read: Read, needs: Needs): void {
 /** Asserts that every answer in these notebooks that needs no database gets this result. */
 export async function assertEveryAnswer(expected: string, notebooks: string[]): Promise<void> {
   const sources = notebooks.flatMap((text) => codeCells(text));
-  for (const question of pageQuestions) {
+  // A released notebook lacks the questions that were added later.
+  const asked = pageQuestions.filter(({ id }) => sources.join().includes(`check('${id}'`));
+  assert.ok(asked.length > 0, 'These notebooks check no question.');
+  for (const question of asked) {
     const { result, message } = await judged(question, cellWith(question, sources));
     assert.equal(result, expected, `${question.id} ${message}`);
   }

@@ -27,7 +27,11 @@ function declarationOf(question: Question, cell = modelOf(question)): string {
 for (const question of pageQuestions) {
   test(`${question.id} rejects every mutant of the model answer`, async () => {
     const all = mutants(declarationOf(question));
-    assert.equal(all.length === 0, WITHOUT_MUTANTS.includes(question.id), `${all.length} mutants`);
+    assert.equal(
+      all.length === 0,
+      WITHOUT_MUTANTS.includes(question.id),
+      `The answer has ${all.length} mutants. WITHOUT_MUTANTS has to list exactly the answers that have none.`,
+    );
     for (const [change, mutant] of all) {
       const { result } = await judged(question, mutant);
       assert.equal(result, RIGHT_TOO[change] ? 'passed' : 'failed', change);
