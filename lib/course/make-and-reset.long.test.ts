@@ -170,6 +170,12 @@ test('--solved fills the answers in, and --to keeps a copy of answers that it re
   );
 });
 
+test("make names the manifest if a notebook isn't listed there", (t) => {
+  const { status, stderr } = smallCourse(t).attempt(PYTHON, MAKE, '24');
+  assert.match(stderr, /no notebook 24 in lib\/manifest\.json, which lists only 01, 1\./);
+  assert.equal(status, 1);
+});
+
 test('make reports a cell without text, and keeps a copy of an exercise that has one', (t) => {
   const course = smallCourse(t).write({ [LESSON]: NULL_SOURCE, [EXERCISE]: NULL_SOURCE });
   const { stdout } = course.attempt(PYTHON, MAKE, '01');
