@@ -60,6 +60,8 @@ test('a source file of the simulator, or a compiled part of the library, can be 
 
 test("a learner's directory is imported through its index.ts, which may appear and change", async () => {
   assert.match(await run("import { fee } from './helpers';"), /Cannot find module/);
+  folder.write({ 'helpers/untitled.txt': '' });
+  assert.match(await run("import { fee } from './helpers';"), /Cannot find module/);
   folder.write({
     'helpers/index.ts': "export * from './fee'; export { FakeClock } from '../../lib/index';",
     'helpers/fee.ts': 'export const fee: number = 1;',
@@ -71,6 +73,11 @@ test("a learner's directory is imported through its index.ts, which may appear a
   }
   folder.write({ 'helpers/fee.ts': "export const fee: string = 'one';" });
   assert.equal(await run("import { fee } from './helpers'; fee.length"), '3');
+});
+
+test("a file in a subdirectory that imports '../lib' is told the library's path", async () => {
+  folder.write({ 'copied/index.ts': "import '../lib';" });
+  assert.match(await run("import './copied';"), /^Error: .*index\.ts .* Write '\.\.\/\.\.\/lib'/);
 });
 
 test('a module that Node can find comes before an index.ts', async () => {

@@ -64,7 +64,7 @@ export class Types {
   /** Returns the type errors that a cell would have if it ran now, or `undefined` if the server isn't running. */
   async check(source: string, names: DeclaredName[]): Promise<Diagnostic[] | undefined> {
     // A cell may import the files beside its notebook, and the server doesn't watch them for changes.
-    await this.#server.reread(filesBeside(this.folder));
+    await this.#server.reread(importablePathsIn(this.folder));
     await this.#server.change('cell.ts', this.#moduleOf(source, names));
     const report = await this.#server.ask('diagnostic', 'cell.ts');
     const lines = source.split('\n');
@@ -202,22 +202,23 @@ export class Types {
 }
 
 /**
- * Lists the TypeScript and JSON files in a directory and directly in its subdirectories. It goes no
- * deeper, because a notebook may be in a large directory, and every cell waits for this list.
+ * Lists what a cell may import: the subdirectories of a directory, and the TypeScript and JSON files
+ * in it or directly in them. It goes no deeper, because every cell waits for this list.
  */
-function filesBeside(folder: string): string[] {
-  const names = namesIn(folder);
-  const nested = names.flatMap((name) =>
-    namesIn(path.join(folder, name)).map((inner) => path.join(name, inner)),
-  );
-  return [...names, ...nested].filter((file) => /\.(ts|json)$/.test(file));
+function importablePathsIn(folder: string): string[] {
+  const isImportable = (name: string): boolean => /\.(ts|json)$/.test(name);
+  return (namesIn(folder) ?? []).flatMap((name) => {
+    const inner = namesIn(path.join(folder, name));
+    if (!inner) return isImportable(name) ? name : [];
+    return [name, ...inner.filter(isImportable).map((file) => path.join(name, file))];
+  });
 }
 
-/** Returns no names if the path isn't a directory that can be read. */
-function namesIn(directory: string): string[] {
+/** Returns `undefined` if the path isn't a directory that can be read. */
+function namesIn(directory: string): string[] | undefined {
   try {
     return readdirSync(directory);
   } catch {
-    return [];
+    return undefined;
   }
 }

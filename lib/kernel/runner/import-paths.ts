@@ -41,6 +41,14 @@ export function adviceOnImport(name: string, from: string): string | undefined {
     const relative = path.relative(path.dirname(from), library).replace(/^(?!\.)/, './');
     return `Import from '${relative}' instead of '${name}', because most of the library's parts can't be loaded separately.`;
   }
+  // A learner may copy the notebook's import into a file such as helpers/index.ts.
+  if (
+    name === '../lib' &&
+    !existsSync(target) &&
+    libraryAround(path.resolve(target, '../../lib'))
+  ) {
+    return `${from} is in a subdirectory, so '../lib' doesn't lead to the library. Write '../../lib' there instead.`;
+  }
   const isJavaScript = canNodeFind(name, from) && !/\.[cm]?ts$/.test(name);
   if (isJavaScript || sourceFileOf(name, from)) return undefined;
   const stem = target.replace(/\.[cm]?[jt]sx?$/, '');
