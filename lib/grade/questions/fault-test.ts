@@ -243,7 +243,7 @@ const BROKEN_IMPORTERS: Record<keyof typeof brokenImporters, BrokenImporter> = {
   'the pod checks its lease, then writes': {
     bug: 'only confirms that its lease is valid before it writes, so a pod that then pauses can still make a stale write',
     remedy:
-      'assert that no column of `store_catalogue` changes when the stale pod resumes, because a single stale batch changes only `fence` and `incoming`',
+      "read `store_catalogue` again after the stale pod's `outcome()` has returned, and assert that no column has changed, because a single stale batch changes only `fence` and `incoming`",
     remedyIfFrozenElsewhere:
       "freeze the first pod at `'before-write'`, which comes after the pod has confirmed its lease but before it has written anything",
   },
@@ -267,7 +267,7 @@ const BROKEN_IMPORTERS: Record<keyof typeof brokenImporters, BrokenImporter> = {
   'a rejected batch is still staged': {
     bug: "reports a stale write as rejected, but still adds its prices to the store's staging area",
     remedy:
-      'assert that no column of `store_catalogue` changes when the stale pod resumes, including `incoming`',
+      "read `store_catalogue` again after the stale pod's `outcome()` has returned, and assert that no column has changed, including `incoming`",
   },
   'a successful import is reported as rejected': {
     bug: 'publishes a file, but reports that its write was rejected',

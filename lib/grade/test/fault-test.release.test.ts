@@ -68,7 +68,10 @@ test('a test whose second snapshot is too early is told when to take it', async 
 test('a test that misses a partial import is told about the freeze point only if that is its mistake', async () => {
   const columns = modelWith('SELECT *', 'SELECT file, prices, expires_at');
   const early = modelWith("'before-write'", "'after-acquire'");
-  assert.match((await judged(question, columns)).message, /has to assert that no column/);
+  assert.match(
+    (await judged(question, columns)).message,
+    /`outcome\(\)` has returned, and assert that no column/,
+  );
   assert.match((await judged(question, early)).message, /has to freeze the first pod/);
 });
 
