@@ -202,8 +202,8 @@ export class Types {
 }
 
 /**
- * Lists what a cell may import: the subdirectories of a directory, and the TypeScript and JSON files
- * in it or directly in them. It goes no deeper, because every cell waits for this list.
+ * Lists the paths that the server has to reread: a directory's subdirectories, and the TypeScript and
+ * JSON files in it or directly in them. It goes no deeper, because every cell waits for this list.
  */
 function importablePathsIn(folder: string): string[] {
   const isImportable = (name: string): boolean => /\.(ts|json)$/.test(name);

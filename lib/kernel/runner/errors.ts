@@ -40,7 +40,7 @@ export function describeMovedFolder(folder: string): CellError {
   const traceback = [
     problem,
     'Give the folder its old name and place again, and then rerun this cell.',
-    "To keep the change instead, choose Kernel > Shut Down Kernel, and then rerun this cell. Don't use Restart Kernel, which needs the old folder too.",
+    "To keep the change instead, choose Kernel > Shut Down Kernel, and then open the notebook from its new place. Don't use Restart Kernel, which needs the old folder too.",
   ];
   return { ename: 'MovedFolder', evalue: problem, traceback };
 }
