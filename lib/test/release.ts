@@ -27,6 +27,7 @@ export const RELEASES = {
   '1.11.0': 'cd6d91b',
   '1.11.1': '8099069',
   '1.11.2': '47f5fed',
+  '1.11.3': '7e2a145',
 };
 
 const COMMITS = Object.values(RELEASES);
