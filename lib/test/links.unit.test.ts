@@ -132,6 +132,15 @@ describe('the lessons and the manuals', needsShipped(), () => {
   });
 });
 
+test("the front page's pictures and the pages' preview are files that Jupyter serves", () => {
+  const pictures = markdownOf('README.md').match(/(?<=\bsrc(set)?=")[^"]+/g)!;
+  const [preview] = /(?<=\/HEAD\/)\S+\.png/.exec(readFileSync('lib/site/build/frame.ts', 'utf8'))!;
+  for (const file of [...pictures, preview]) {
+    assert.ok(existsSync(file), `There is no ${file}.`);
+    assert.doesNotMatch(file, /(^|\/)\./, `Jupyter doesn't serve ${file}, because it is hidden.`);
+  }
+});
+
 // An interactive zsh doesn't recognise comments, so it would pass their words to the command.
 for (const file of READMES) {
   test(`${file}: no shell command that a reader may paste has a comment`, () => {

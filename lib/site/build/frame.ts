@@ -70,7 +70,7 @@ ${body}
 function previewTags(title: string, description: string): string {
   const image =
     repository &&
-    `https://raw.githubusercontent.com/${repository}/HEAD/.github/late-write-light.png`;
+    `https://raw.githubusercontent.com/${repository}/HEAD/lib/site/pictures/late-write-light.png`;
   const tags = Object.entries({
     type: 'website',
     site_name: 'Lease Lab',
