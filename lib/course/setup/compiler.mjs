@@ -11,6 +11,7 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
+import { findLibraryEdits } from './edits.mjs';
 
 export const TSC = 'node_modules/typescript/bin/tsc';
 
@@ -65,7 +66,15 @@ export async function compile(build, run) {
       utimesSync(stamp, 0, 0);
     }
     removeStaleOutput();
-    await run(process.execPath, [TSC, ...build.args]);
+    try {
+      await run(process.execPath, [TSC, ...build.args]);
+    } catch (error) {
+      const edits = findLibraryEdits();
+      if (!edits) throw error;
+      const { message } = /** @type {Error} */ (error);
+      const advice = `${edits.description}\nTo restore the library, ${edits.advice}.`;
+      throw new Error(`${message}\n${advice}`, { cause: error });
+    }
     for (const [stamp, sources] of stamps) writeFileSync(stamp, sources);
   }
   // A kernel's launcher calls the set-up if any file in lib is newer than this stamp.

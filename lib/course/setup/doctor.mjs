@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { command } from '../commands/command.mjs';
 import { findBrowser, HOW_TO_GET_A_BROWSER } from './browser.mjs';
-import { isCompiled, LIBRARY } from './compiler.mjs';
+import { isCompiled, LIBRARY, TSC } from './compiler.mjs';
 import {
   adviseOnDisk,
   adviseOnLockFile,
@@ -12,13 +12,13 @@ import {
   findVenvDamage,
 } from './damage.mjs';
 import { HOW_TO_FREE_SPACE, isDiskFull } from './disk.mjs';
+import { findLibraryEdits, isUpdateUnfinished } from './edits.mjs';
 import { ignoreOtherPythons } from './environment.mjs';
 import { KERNEL_NAMES, KERNELS } from './kernelspecs.mjs';
 import { findPython, PYTHON_TO_INSTALL } from './python.mjs';
 import { findSharedInstallation, warnIfOutdated } from './shared.mjs';
 import { loadServerModule, tryJupyterLab, tryKernel, tryServer } from './trials.mjs';
-import { readFile, STATE } from '../update/files.mjs';
-import { tryGit } from '../update/git.mjs';
+import { readFile } from '../update/files.mjs';
 import { isInstalled, otherPlatformOf, PACKAGES } from '../update/installation.mjs';
 import { findLineMerges } from '../update/line-merges.mjs';
 import { parseNotebook } from '../update/notebook.mjs';
@@ -44,12 +44,17 @@ await command({
   async run({ json }) {
     ignoreOtherPythons();
     const shared = findSharedInstallation();
-    const installed = shared ? sharedInstallation(shared) : installation();
+    // With a shared installation, lessons and checks don't use this copy's lib.
+    const edits = shared ? undefined : findLibraryEdits();
+    const installed = shared ? sharedInstallation(shared) : installation(edits?.advice);
     const basics = [...tools(shared), disk(), updateState(), ...installed];
     // A shared library that is older than the notebooks still runs, but an outdated lib may not.
     const isTried = basics.every(({ ok, name }) => ok || name === 'shared library');
     const checks = [
       ...basics,
+      ...(edits
+        ? [{ ...finding('edited lib', false, edits.advice, edits.description), stops: false }]
+        : []),
       ...(isTried ? await starts(shared) : []),
       lineMerges(),
       ...notebooks(),
@@ -98,8 +103,12 @@ function disk() {
 }
 
 function updateState() {
-  const isUnfinished = existsSync(`${STATE}/updating`) || tryGit(['ls-files', '--unmerged']);
-  return finding('update', !isUnfinished && 'none under way', 'npm run update', 'unfinished');
+  return finding(
+    'update',
+    !isUpdateUnfinished() && 'none under way',
+    'npm run update',
+    'unfinished',
+  );
 }
 
 /** This comes before the notebooks, because `update` recovers answers that `reset` would leave behind. */
@@ -131,7 +140,8 @@ function sharedInstallation(shared) {
   ];
 }
 
-function installation() {
+/** @param {string} [undoEdits] how to restore lib, if it has been edited */
+function installation(undoEdits) {
   const [hasPackages, hasVenv] = [PACKAGES.npm, PACKAGES.python].map(isInstalled);
   const library = outputOf(process.execPath, '-p', "require('./lib') && 'loads'");
   const jupyterLab = hasVenv && outputOf('.venv/bin/python', '-m', 'jupyterlab', '--version');
@@ -150,6 +160,10 @@ function installation() {
   const isUsable = hasPackages && !packageDamage;
   const install = (!isUsable && adviseOnDisk()) || 'npm start';
   const restore = adviseOnLockFile();
+  const compiled = isOutdated
+    ? outdated
+    : finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules'));
+  const failure = undoEdits && isUsable && failureOfLibrary(Boolean(library));
   return [
     finding(
       'npm packages',
@@ -157,14 +171,19 @@ function installation() {
       restore ?? install,
       restore ? 'package-lock.json is missing' : forOtherNode || packageDamage,
     ),
-    isOutdated
-      ? outdated
-      : finding('compiled lib', library, fix(hasPackages, 'lib/dist node_modules')),
+    failure ? finding('compiled lib', false, undoEdits, failure) : compiled,
     venvDamage
       ? finding('.venv', false, install, venvDamage)
       : finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv/bin')),
     finding('kernel', hasKernels && KERNEL_NAMES.join(', '), 'npm start'),
   ];
+}
+
+/** Returns how lib's present sources fail, if they do. @param {boolean} loads whether lib/dist loads */
+function failureOfLibrary(loads) {
+  if (isCompiled(LIBRARY)) return loads ? undefined : "doesn't load";
+  const { status } = spawnSync(process.execPath, [TSC, ...LIBRARY.args, '--noEmit']);
+  return status === 0 ? undefined : "doesn't compile";
 }
 
 function notebooks() {

@@ -1,0 +1,43 @@
+// Finds a learner's edits to lib, which can make a check refuse a right answer or stop the compiler.
+import { existsSync } from 'node:fs';
+import { isSame, readFile, readFiles, STATE } from '../update/files.mjs';
+import { readCommit, tryGit } from '../update/git.mjs';
+import { isClone, ORIGINAL } from '../update/original.mjs';
+
+const MAX_NAMED_FILES = 3;
+
+/**
+ * Returns sentences that name the edited files in lib, and the advice on restoring them. The result
+ * is `undefined` if no edit is known.
+ *
+ * @returns {{ description: string, advice: string } | undefined}
+ */
+export function findLibraryEdits() {
+  // In the middle of an update, the files that differ are the newer course's, and have to stay.
+  const edited = isUpdateUnfinished() ? [] : listEditedFiles();
+  if (edited.length === 0) return undefined;
+  const names = edited.slice(0, MAX_NAMED_FILES);
+  if (edited.length > names.length) names.push(`${edited.length - names.length} more`);
+  const restore = isClone() ? 'git checkout HEAD -- lib' : `cp -R ${ORIGINAL}/lib .`;
+  return {
+    description: `You have changed ${new Intl.ListFormat('en-GB').format(names)}. Lessons and checks use the files in lib, so a change there can make a right answer fail.`,
+    advice: `run "${restore}" in the course's directory, which discards your edits to the files in lib, and then restart any running kernel`,
+  };
+}
+
+/** Returns whether `npm run update` was interrupted, or git has stopped at a conflict. */
+export function isUpdateUnfinished() {
+  return existsSync(`${STATE}/updating`) || Boolean(tryGit(['ls-files', '--unmerged']));
+}
+
+/** Returns the paths of the course's files in lib that have been changed or deleted. @returns {string[]} */
+function listEditedFiles() {
+  try {
+    const shipped = isClone() ? readCommit('HEAD') : readFiles(ORIGINAL, ['lib']);
+    return [...shipped.keys()].filter(
+      (path) => path.startsWith('lib/') && !isSame(shipped.get(path), readFile(path)),
+    );
+  } catch {
+    return []; // The course also runs without git, or in a clone that git refuses to read.
+  }
+}
