@@ -9,12 +9,9 @@ const bin = resolve('.venv', process.platform === 'win32' ? 'Scripts' : 'bin');
 const python = join(bin, 'python');
 const uv = join(bin, 'uv');
 
-const interrupt = () => process.exit(130);
-process.on('SIGINT', interrupt);
-
 check();
 // Only now, since they may not load on an old Node or in the middle of an update.
-const { handOver } = await import('./commands/command.mjs');
+const { exitOnSignals, handOver } = await import('./commands/command.mjs');
 const { commandFor } = await import('./commands/table.mjs');
 const { compile, EVERYTHING, LIBRARY, linkTsc } = await import('./setup/compiler.mjs');
 const { adviseOnDisk, adviseOnLockFile, adviseOnOwner, findPackageDamage, findVenvDamage } =
@@ -30,6 +27,7 @@ const { isInstalled, isWritable, markInstalled, PACKAGES, reportsFullDisk, SHARE
   await import('./update/installation.mjs');
 const { keepOriginal } = await import('./update/original.mjs');
 
+const restoreSignals = exitOnSignals();
 ignoreOtherPythons();
 let ranOutOfSpace = false;
 const { argv, needs, needsTools, opensJupyterLab, skipsTests } = commandFor(process.argv.slice(2));
@@ -49,7 +47,7 @@ if (!isReadOnly && needs !== 'nothing') {
   }
 }
 
-process.off('SIGINT', interrupt);
+restoreSignals();
 handOver(argv[0], argv.slice(1), { env: courseEnvironment(shared) });
 
 function check() {

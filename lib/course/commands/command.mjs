@@ -1,6 +1,8 @@
 // What all commands have in common: options, help, errors and exit codes. It is plain JavaScript,
 // because some commands have to run before lib has been compiled.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
 
@@ -137,12 +139,31 @@ export function handOver(program, args, options) {
 }
 
 /**
+ * Makes Ctrl-C, `kill` and a closed terminal end this process through `process.exit`, because a fatal
+ * signal would skip the listeners for 'exit', which clean up.
+ *
+ * @returns {() => void} a function that removes the signals' handlers again
+ */
+export function exitOnSignals() {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+  const exit = (/** @type {NodeJS.Signals} */ signal) =>
+    process.exit(128 + constants.signals[signal]);
+  for (const signal of signals) process.on(signal, exit);
+  return () => signals.forEach((signal) => process.off(signal, exit));
+}
+
+/**
  * Installs and compiles whatever is missing, and returns whether that succeeded.
  *
  * @param {('--no-python' | '--tools')[]} flags
- * @returns {boolean}
+ * @returns {Promise<boolean>}
  */
-export function setUp(...flags) {
+export async function setUp(...flags) {
   const args = ['lib/course/run.mjs', ...flags, 'true'];
-  return spawnSync(process.execPath, args, { stdio: ['inherit', 2, 2] }).status === 0;
+  const restoreSignals = exitOnSignals();
+  const child = spawn(process.execPath, args, { stdio: ['inherit', 2, 2] });
+  process.on('exit', () => child.kill());
+  const [code] = await once(child, 'exit');
+  restoreSignals();
+  return code === 0;
 }

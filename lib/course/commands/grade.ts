@@ -1,6 +1,5 @@
 // `npm run grade` grades saved notebooks. Results go to standard output, and everything else to standard error.
 import { existsSync } from 'node:fs';
-import { constants } from 'node:os';
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { EXERCISES, questionsOf } from '../../grade/runner/cells';
@@ -33,7 +32,7 @@ import { findWorkingCopy } from '../../root';
 import { dataTable } from '../../show/data-table';
 import { printableLine } from '../../show/text';
 import { lineMergeWarnings } from '../update/line-merges.mjs';
-import { command, fromCaller, type Values, wholeNumber } from './command.mjs';
+import { command, exitOnSignals, fromCaller, type Values, wholeNumber } from './command.mjs';
 
 const HELP = `npm run grade            grades your exercises, as you last saved them
 npm run grade -- 1       grades exercise 1
@@ -297,10 +296,7 @@ function print(row: Row, format: Format, ids: string[]): void {
   }
 }
 
-// The scratch directory is deleted on 'exit', which a fatal signal would skip.
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
-  process.on(signal, () => process.exit(128 + constants.signals[signal]));
-}
+exitOnSignals(); // The scratch directory is deleted on 'exit'.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code === 'EPIPE') process.exit(); // The reader, such as `head`, has closed the pipe.
   console.error(`The grades can't be written: ${error.message}`);

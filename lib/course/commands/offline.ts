@@ -12,7 +12,7 @@ import {
   whyRedisIsTooOld,
 } from '../../real/servers/programs';
 import { findSharedInstallation } from '../setup/shared.mjs';
-import { command, setUp } from './command.mjs';
+import { command, exitOnSignals, setUp } from './command.mjs';
 
 const HELP = `npm run offline -- [PROGRAM…] [--json]
 
@@ -39,7 +39,7 @@ async function download({ json }: { json?: true }, positionals: string[]): Promi
     const failure = (advice || tooOld) && downloadFailures.get(program);
     if (failure) console.log(`  The download failed with this error: ${failure}.`);
   }
-  if (positionals.length === 0 && !findSharedInstallation() && !setUp('--tools')) {
+  if (positionals.length === 0 && !findSharedInstallation() && !(await setUp('--tools'))) {
     missing.linters = "The maintainers' tools couldn't be installed. Only `npm test` needs them.";
     if (!json) console.log(`✗ ${missing.linters}`);
   }
@@ -69,4 +69,5 @@ function programNamed(name: string): Program {
   throw new Error(`There's no program ${JSON.stringify(name)}, only ${PROGRAM_NAMES.join(', ')}.`);
 }
 
+exitOnSignals(); // A server's installer is ended on 'exit'.
 void command({ help: HELP, options: { json: 'boolean' }, accepts: 'words', run: download });

@@ -15,9 +15,9 @@ Run it again after moving the course.`;
 await command({ help: HELP, options: { replace: 'boolean', remove: 'boolean' }, run });
 
 /** @param {{ replace?: true, remove?: true }} values */
-function run(values) {
+async function run(values) {
   ignoreOtherPythons();
-  if (!setUp()) process.exit(1);
+  if (!(await setUp())) process.exit(1);
   // A terminal in the course's JupyterLab inherits the course's own data directory.
   if (process.env.JUPYTER_DATA_DIR === resolve('.venv/jupyter/data')) {
     delete process.env.JUPYTER_DATA_DIR;

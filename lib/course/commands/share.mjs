@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { delimiter, dirname, join, resolve } from 'node:path';
-import { command, fromCaller, setUp } from './command.mjs';
+import { command, exitOnSignals, fromCaller, setUp } from './command.mjs';
 import { copyExtensions, EXTENSIONS } from '../setup/extensions.mjs';
 import { registerKernels, unregisterKernels } from '../setup/kernelspecs.mjs';
 import { DEFAULT_PREFIX, describeRelease } from '../setup/shared.mjs';
@@ -44,6 +44,7 @@ await command({
 
 /** Installs everything that a lesson may need, because students can't add anything later. */
 async function install() {
+  exitOnSignals(); // A server's installer is ended on 'exit'.
   requireOpen(resolve('..'), 'Move the course to a directory such as /opt/lease-lab', 'the course');
   requireOpen(process.execPath, 'Install Node for all users, and run this command with that Node');
   // The set-up uses the first Python on the PATH, which must not be one in the owner's home.
@@ -51,7 +52,7 @@ async function install() {
   const open = path.filter((each) => fs.existsSync(each) && !closedPartOf(each));
   process.env.PATH = [dirname(process.execPath), ...open].join(delimiter);
   process.env.LEASE_LAB_OWN_INSTALL = '1';
-  if (!setUp()) process.exit(1);
+  if (!(await setUp())) process.exit(1);
   requireOpen('.venv/bin/python', 'Install Python for all users, and delete .venv');
 
   // If the directory were still closed to other users, PostgreSQL would be installed outside it.

@@ -13,6 +13,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { PACKAGES } from '../update/installation.mjs';
 import { isClone, ORIGINAL } from '../update/original.mjs';
 
 const BIN = 'node_modules/.bin';
@@ -100,6 +101,9 @@ export function adviseOnOwner() {
 
 /** @param {string} directory @param {string} what */
 function lost(directory, what) {
+  // An installation that was interrupted lacks links or execute bits too, but it has no stamp.
+  const { stamp } = directory === '.venv' ? PACKAGES.python : PACKAGES.npm;
+  if (!existsSync(stamp)) return `${directory} isn't completely installed`;
   return `${directory} has lost its ${what}, probably when it was copied or synced`;
 }
 

@@ -11,8 +11,8 @@ const SHARED = resolve(import.meta.dirname, '../../..');
 const COPY_IS_TOO_OLD =
   'Your notebooks run, but your copy of the course is too old to use commands such as "npm run grade" with the shared installation. To fix that, run "npm run update" in a terminal in the course\'s directory.';
 
-/** @returns {string | undefined} a notice for the student */
-function linkCourse() {
+/** @returns {Promise<string | undefined>} a notice for the student */
+async function linkCourse() {
   const course = ['.', '..'].find((each) => existsSync(join(each, 'lib/course/run.mjs')));
   if (!course) return undefined;
   process.chdir(course);
@@ -23,14 +23,14 @@ function linkCourse() {
   }
   if (['lib/dist/index.js', 'node_modules'].every((path) => existsSync(path))) {
     // The copy's own kernel would compile its library after a pull or an edit, so this one does too.
-    if (existsSync(LIBRARY.stamp) && !isCompiled(LIBRARY)) setUp('--no-python');
+    if (existsSync(LIBRARY.stamp) && !isCompiled(LIBRARY)) await setUp('--no-python');
     return undefined;
   }
   return `This copy of the course can't use the shared library, because it has an incomplete installation of its own. Delete ${own.join(' and ')} from ${resolve('.')}, and then restart the kernel.`;
 }
 
 try {
-  process.stdout.write(linkCourse() ?? '');
+  process.stdout.write((await linkCourse()) ?? '');
 } catch (error) {
   process.stdout.write(/** @type {Error} */ (error).message);
 }

@@ -16,7 +16,7 @@ await command({
     // The compiler has to write to lib/dist, so a copy stops using a shared installation here.
     removeLinks();
     process.env.LEASE_LAB_OWN_INSTALL = '1';
-    if ((!existsSync(TSC) || findPackageDamage()) && !setUp('--no-python')) process.exit(1);
+    if ((!existsSync(TSC) || findPackageDamage()) && !(await setUp('--no-python'))) process.exit(1);
     linkTsc();
     await compile(LIBRARY, (program, args) =>
       execFileSync(program, args, { stdio: ['ignore', 2, 2] }),

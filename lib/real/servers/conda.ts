@@ -87,6 +87,9 @@ export async function install(pkg: CondaPackage): Promise<void> {
       if (isDownload) return reject(new DownloadError(hideCredentials(`${reason}; ${advice}`)));
       reject(new Error(hideCredentials(reason)));
     });
+    const kill = (): void => void installer.kill();
+    process.on('exit', kill);
+    installer.on('close', () => process.off('exit', kill));
     // The settings may contain a password, and other users can see a process's arguments. If the
     // installer exits before it has read them, the callback above reports why.
     installer.stdin?.on('error', () => {}).end(JSON.stringify(settings));

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -10,7 +12,7 @@ import { howToGet, INSTALLED_BY_DEFAULT } from './programs';
 
 /** Stands in for py-rattler, so that a download can fail on cue. Other tests use the real one. */
 const RATTLER = `
-import os, signal
+import os, signal, socket
 Client = Gateway = dict
 class VirtualPackage:
     detect = list
@@ -28,6 +30,10 @@ async def install(records, prefix, **options):
     (prefix / "bin/etcd").write_text("half")
     if os.environ.get("FAULT") == "kill":
         os.kill(os.getpid(), signal.SIGKILL)
+    if os.environ.get("FAULT") == "terminate":
+        with socket.create_connection(("127.0.0.1", int(os.environ["PORT"]))) as test:
+            os.kill(os.getppid(), signal.SIGTERM)
+            test.recv(1)
     (prefix / "bin/etcd").write_text("whole")
 `;
 
@@ -98,6 +104,19 @@ test('processes that need a program at once share one download', async (t) => {
     [0, 0, 0],
   );
   assert.equal(downloads().length, 1);
+});
+
+test('the installer ends if the command is terminated', async (t) => {
+  // The installer waits on its connection to this server, which closes when the installer ends.
+  const server = createServer().listen(0, '127.0.0.1');
+  t.after(() => server.close());
+  await once(server, 'listening');
+  const { port } = server.address() as AddressInfo;
+  const ended = scratchCourse(t).offline({ FAULT: 'terminate', PORT: port });
+  const [installer] = await once(server, 'connection');
+  t.after(() => installer.destroy());
+  await once(installer.resume(), 'close', { signal: AbortSignal.timeout(30_000) });
+  assert.equal((await ended).code, 143);
 });
 
 test('an interrupted install is never used, and the next need repairs it', async (t) => {
