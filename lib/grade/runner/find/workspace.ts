@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { LIBRARY_ROOT } from '../../../root';
@@ -36,12 +37,24 @@ export async function createWorkspace(
  */
 export function withCourseImport(source: string, notebook: FileEntry): string {
   const exists = (file: string): boolean => fileNamedIn(notebook, file) !== undefined;
-  const isOwnFile = (specifier: string): boolean => {
+  const isOtherModule = (specifier: string): boolean => {
     const lib = specifier.replace(/\/(index(\.[jt]s)?)?$/, '');
     if (lib === LIBRARY || exists(`${lib}/course/run.mjs`)) return false;
-    return ['.ts', '.js', '/index.ts', '/index.js'].some((ending) => exists(lib + ending));
+    if (isInOtherPackage(lib)) return true;
+    // The course's lib has no index.js, because its compiled files are in lib/dist.
+    if (path.isAbsolute(lib)) return existsSync(`${lib}/index.js`);
+    const endings = ['.ts', '.js', '/index.ts', '/index.js', '/index.json'];
+    return endings.some((ending) => exists(lib + ending));
   };
-  return source.replace(PATH_TO_LIB, (specifier) => (isOwnFile(specifier) ? specifier : LIBRARY));
+  return source.replace(PATH_TO_LIB, (specifier) =>
+    isOtherModule(specifier) ? specifier : LIBRARY,
+  );
+}
+
+/** Returns whether a path to a directory called `lib` leads into any package but the course's own. */
+function isInOtherPackage(lib: string): boolean {
+  const parts = path.normalize(lib).split(path.sep);
+  return parts.includes('node_modules') && parts.at(-2) !== 'lease-lab';
 }
 
 /**

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { FileEntry } from './entries';
+import { entryAt, type FileEntry } from './entries';
+import { directoryWith } from '../test/fixtures';
 import { withScratch } from '../scratch';
 import { createWorkspace, withCourseImport } from './workspace';
 
@@ -13,3 +14,22 @@ test("importing the library doesn't list the directory of the whole class", asyn
   assert.equal(withCourseImport(source, notebook), source);
   await withScratch((scratch) => createWorkspace(scratch, notebook, [source]));
 });
+
+for (const [specifier, expected = specifier] of [
+  ['../node_modules/pg/lib'],
+  ['../node_modules/pg/lib/index.js'],
+  ['../../node_modules/@scope/name/dist/lib/index'],
+  ['../node_modules/lease-lab/node_modules/pg/lib/'],
+  ['./settings/lib/index'],
+  ['../node_modules/lease-lab/lib', '../lib'],
+  ['/home/a/node_modules/lease-lab/lib/index.js', '../lib'],
+  ['../node_modules/../lib/index', '../lib'],
+  ['/home/a/course/lib/index.js', '../lib'],
+]) {
+  test(`an import of '${specifier}' is graded as '${expected}'`, (t) => {
+    const directory = directoryWith(t, { 'a.ipynb': '', 'settings/lib/index.json': '{}' });
+    const notebook = entryAt(`${directory}/a.ipynb`) as FileEntry;
+    const importOf = (name: string) => `import { a } from '${name}';`;
+    assert.equal(withCourseImport(importOf(specifier), notebook), importOf(expected));
+  });
+}

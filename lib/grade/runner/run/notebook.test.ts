@@ -59,3 +59,22 @@ test("answers may import a directory's index, whether it is the library's or the
     ['1.5 passed', '1.7 passed'],
   );
 });
+
+test("answers may import another module's `lib`, from a package or by its full path", async (t) => {
+  const own = directoryWith(t, { 'lib/index.js': "exports.own = 'AAAPBBBBA';" });
+  const directory = directoryWith(t, {
+    'a.ipynb': notebookOf(
+      "import { check } from '../node_modules/lease-lab/lib';",
+      `import { escapeLiteral } from '../node_modules/pg/lib/index.js';
+       const myOrdering = escapeLiteral('APABBAB').slice(1, -1); await check('1.5', myOrdering);`,
+      `import { own } from '${own}/lib/index.js';
+       const refutation = own; await check('1.7', refutation);`,
+    ),
+  });
+  const { questions } = await gradeNotebook(path.join(directory, 'a.ipynb'));
+  const tried = questions.filter(({ result }) => result !== 'not attempted');
+  assert.deepEqual(
+    tried.map(({ id, result }) => `${id} ${result}`),
+    ['1.5 passed', '1.7 passed'],
+  );
+});
