@@ -1,6 +1,6 @@
 // Tests a real kernel in a small course whose files and folders a learner adds, edits and moves.
 import assert from 'node:assert/strict';
-import { renameSync, symlinkSync } from 'node:fs';
+import { renameSync, rmSync, symlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { after, before, test } from 'node:test';
 import { Directory } from '../course/test/scratch';
@@ -73,6 +73,20 @@ test("a learner's directory is imported through its index.ts, which may appear a
   }
   folder.write({ 'helpers/fee.ts': "export const fee: string = 'one';" });
   assert.equal(await run("import { fee } from './helpers'; fee.length"), '3');
+});
+
+test('the type check follows a file that moves into a directory and back, or is deleted', async () => {
+  const importOf = (name: string) => run(`import { ${name} } from './moved'; ${name}`);
+  const remove = (name: string) => rmSync(folder.at(name).path, { recursive: true });
+  folder.write({ 'moved.ts': 'export const first = 1;' });
+  assert.equal(await importOf('first'), '1');
+  remove('moved.ts');
+  folder.write({ 'moved/index.ts': 'export const second = 2;' });
+  assert.equal(await importOf('second'), '2');
+  remove('moved');
+  assert.match(await importOf('second'), /Cannot find module '\.\/moved' or its/);
+  folder.write({ 'moved.ts': 'export const third = 3;' });
+  assert.equal(await importOf('third'), '3');
 });
 
 test("a file in a subdirectory that imports '../lib' is told the library's path", async () => {

@@ -20,8 +20,9 @@ const SETTINGS = {
   tsserver: { automaticTypeAcquisition: { enabled: false } },
 };
 
-/** The protocol's `FileChangeType.Created`. */
+/** These are values of the protocol's `FileChangeType`. */
 const FILE_CREATED = 1;
+const FILE_DELETED = 3;
 
 const MARKDOWN = {
   contentFormat: ['markdown'],
@@ -35,6 +36,7 @@ const MARKDOWN = {
 export class LanguageServer {
   readonly #connection: Promise<MessageConnection>;
   #version = 0;
+  #filesOnDisk = new Set<string>();
 
   /** @param folder the directory to which file names are relative */
   constructor(private readonly folder: string) {
@@ -60,11 +62,20 @@ export class LanguageServer {
     return this.#notify('textDocument/didClose', { textDocument: this.#id(file) });
   }
 
-  /** Tells the server to read these files from disk again, because they may be new or have changed. */
+  /**
+   * Tells the server to read these files from disk again, because they may be new or have changed.
+   * A file that only the previous call listed is reported as deleted.
+   */
   reread(files: string[]): Promise<void> {
+    const previous = [...this.#filesOnDisk];
+    this.#filesOnDisk = new Set(files);
+    const deleted = previous.filter((file) => !this.#filesOnDisk.has(file));
     // Undocumented: The server rereads a known file that is reported as created, but it ignores a
     // file in a new directory that is reported as changed.
-    const changes = files.map((file) => ({ ...this.#id(file), type: FILE_CREATED }));
+    const changes = [
+      ...deleted.map((file) => ({ ...this.#id(file), type: FILE_DELETED })),
+      ...files.map((file) => ({ ...this.#id(file), type: FILE_CREATED })),
+    ];
     return this.#notify('workspace/didChangeWatchedFiles', { changes });
   }
 
