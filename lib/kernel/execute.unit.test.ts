@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Directory, notebookOf, textOf } from '../course/test/scratch';
+import { Executor } from './execute';
 import { readSavedCells } from './notebook/saved-cells';
 import { newKernel, type Shown, STARTS_SERVER, TYPE_ERROR, TYPES } from './test/in-process';
 
@@ -62,6 +63,19 @@ test("if the kernel's own code throws for a user expression, only that value is 
   const content = { code: '1', user_expressions: { first: 'bad', second: '2' } };
   const { status, user_expressions: values } = await newClient()('', { content });
   assert.deepEqual([status, values.first.evalue, values.second.status], ['ok', 'a bug', 'ok']);
+});
+
+test("an error in the kernel's own code is published, unless the request is silent", () => {
+  const error = { ename: 'Error', evalue: 'a bug', traceback: [] };
+  const publishedFor = (content: object) => {
+    const published: unknown[] = [];
+    const sockets = { publish: (_: unknown, output: unknown) => published.push(output) };
+    const executor = new Executor({ on() {} } as never, TYPES as never, sockets as never);
+    assert.equal(executor.fail({ header: {}, content } as never, error).status, 'error');
+    return published;
+  };
+  assert.deepEqual(publishedFor({}), [{ type: 'error', content: error }]);
+  assert.deepEqual(publishedFor({ silent: true }), []);
 });
 
 type Cell = [id: string, code: string, deletedCells?: string[]];

@@ -12,17 +12,26 @@ stopTrackingPromises();
 
 for (const question of pageQuestions) testWrongAnswers(question, 'quick');
 
-test(
-  '3.6 accepts a `book` that leaves the empty list of transfers out',
-  needsSolutions,
-  async () => {
+for (const [answer, from, to] of [
+  [
+    'a `book` that leaves the empty list of transfers out',
+    '{ ...row, total:',
+    '{ isClosed: false, total:',
+  ],
+  [
+    'a `close` that makes no transfer for an empty day',
+    'transfers: [row.total]',
+    'transfers: row.total > 0 ? [row.total] : []',
+  ],
+]) {
+  test(`3.6 accepts ${answer}`, needsSolutions, async () => {
     const question = questions.find(({ id }) => id === '3.6')!;
-    const source = modelOf(question).replace('{ ...row, total:', '{ isClosed: false, total:');
+    const source = modelOf(question).replace(from, to);
     assert.notEqual(source, modelOf(question));
     const { result, message } = await judged(question, source);
     assert.equal(result, 'passed', message);
-  },
-);
+  });
+}
 
 describe('on PostgreSQL', needsPostgres, () => {
   sharePostgres();
