@@ -9,17 +9,19 @@ import { directoryWith, runGrade } from '../test/fixtures';
 import { gradeNotebook } from './notebook';
 
 const POINTS: Record<string, number> = { 1: 10, 2: 14, 3: 16, 4: 11 };
+/** These stay as they are when a question is added, because the released notebooks don't have it. */
+const POINTS_OF_FORMAT_2: Record<string, number> = { 1: 10, 2: 14, 3: 16, 4: 11 };
 
 for (const { number, solution } of EXERCISES) {
-  for (const [version, read, needs] of [
-    ['format 2', (file: string) => released(FORMAT_2, file), needsHistory],
-    ['today', shipped, needsShipped([solution!])],
+  for (const [version, read, earned, needs] of [
+    ['format 2', (file: string) => released(FORMAT_2, file), POINTS_OF_FORMAT_2, needsHistory],
+    ['today', shipped, POINTS, needsShipped([solution!])],
   ] as const) {
-    test(`exercise ${number} of ${version}, solved, gets full marks`, needs, (t) => {
+    test(`exercise ${number} of ${version}, solved, gets all its points`, needs, (t) => {
       const directory = directoryWith(t, { 'a.ipynb': read(solution!) });
       const { rows, stdout, status } = runGrade(directory, ['--json', 'a.ipynb']);
       const [{ points, of }] = rows();
-      assert.deepEqual([points, of, status], [POINTS[number], POINTS[number], 0], stdout);
+      assert.deepEqual([points, of, status], [earned[number], POINTS[number], 0], stdout);
     });
   }
 }
