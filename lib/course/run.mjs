@@ -19,6 +19,7 @@ const { adviseOnDisk, adviseOnLockFile, adviseOnOwner, findPackageDamage, findVe
 const { HOW_TO_FREE_SPACE, isDiskFull } = await import('./setup/disk.mjs');
 const { courseEnvironment, ignoreOtherPythons } = await import('./setup/environment.mjs');
 const { writeKernelspecs } = await import('./setup/kernelspecs.mjs');
+const { killTree } = await import('./setup/kill-tree.mjs');
 const { acquireLock } = await import('./setup/lock.mjs');
 const { clearVenv, findPython, hasLabModules, PYTHON_TO_INSTALL } =
   await import('./setup/python.mjs');
@@ -202,7 +203,7 @@ async function run(command, args, variables, onErrorLine = console.error) {
     ranOutOfSpace ||= reportsFullDisk(line);
     if (!ranOutOfSpace) onErrorLine(line);
   });
-  const kill = () => tool.kill('SIGKILL'); // npm goes on after Ctrl-C, in the way of the next try
+  const kill = () => killTree(tool.pid); // npm goes on after Ctrl-C, in the way of the next try
   process.on('exit', kill);
   const code = await new Promise((done) => tool.on('error', done).on('close', done));
   process.off('exit', kill);

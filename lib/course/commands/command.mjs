@@ -2,6 +2,7 @@
 // because some commands have to run before lib has been compiled.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { closeSync } from 'node:fs';
 import { constants } from 'node:os';
 import { resolve } from 'node:path';
 import { inspect, parseArgs } from 'node:util';
@@ -146,8 +147,11 @@ export function handOver(program, args, options) {
  */
 export function exitOnSignals() {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
-  const exit = (/** @type {NodeJS.Signals} */ signal) =>
+  const exit = (/** @type {NodeJS.Signals} */ signal) => {
+    // Undocumented: Node 20 aborts if it exits while a standard stream is a terminal that has closed.
+    if (signal === 'SIGHUP') process.on('exit', () => [0, 1, 2].forEach((fd) => closeSync(fd)));
     process.exit(128 + constants.signals[signal]);
+  };
   for (const signal of signals) process.on(signal, exit);
   return () => signals.forEach((signal) => process.off(signal, exit));
 }

@@ -53,6 +53,20 @@ test('a set-up that waits takes over from one that is killed', async (t) => {
   assert.equal(course.sh('ls .lease-lab/set-up'), '');
 });
 
+test('a set-up whose terminal is closed exits without crashing', (t) => {
+  const course = bareCourse(t).write({
+    'node_modules/.bin/npm': '#!/bin/sh\nexec sleep 600',
+    'terminal.py': `import os, pty, sys
+pid, terminal = pty.fork()
+if pid == 0:
+    os.execvp('node', ['node', *sys.argv[1:]])
+os.read(terminal, 1)
+os.close(terminal)
+print(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))`,
+  });
+  assert.equal(course.run('python3', 'terminal.py', ...SET_UP), '129\n');
+});
+
 test('the compiler runs only after a change or a failure', (t) => {
   const course = bareCourse(t);
   const compilesAfter = (change: string) => {

@@ -1,6 +1,6 @@
 // Tests a set-up that is ended halfway. The installers are scripts, so nothing is installed.
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { test, type TestContext } from 'node:test';
@@ -64,6 +64,15 @@ for (const [signal, code] of [
     );
   });
 }
+
+const skip = spawnSync('pgrep').error && 'pgrep is missing: install procps.';
+
+test('the programs that an installer has started end too', { skip }, async (t) => {
+  const course = bareCourse(t).write({
+    'bin/npm': `#!/bin/sh\nsh -c 'sleep 600 & echo unpacking; wait' & wait`,
+  });
+  assert.equal(await interrupt(course, SET_UP, 'SIGTERM'), 143);
+});
 
 test("a .venv whose installation was interrupted isn't blamed on a copy", (t) => {
   // pip writes a program first, and makes it executable afterwards.
