@@ -1,27 +1,34 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import test from 'node:test';
+import sumBy from 'lodash/sumBy';
 import { FORMAT_2, needsHistory, released } from '../../../test/release';
 import { needsShipped, shipped } from '../../../test/shipped';
+import { questions } from '../../questions';
 import { EXERCISES } from '../cells';
 import { isAttempted } from '../export/report';
 import { directoryWith, runGrade } from '../test/fixtures';
 import { gradeNotebook } from './notebook';
 
-const POINTS: Record<string, number> = { 1: 10, 2: 14, 3: 16, 4: 11 };
 /** These stay as they are when a question is added, because the released notebooks don't have it. */
 const POINTS_OF_FORMAT_2: Record<string, number> = { 1: 10, 2: 14, 3: 16, 4: 11 };
 
 for (const { number, solution } of EXERCISES) {
+  const total = sumBy(questions, ({ id, points }) => (id.startsWith(`${number}.`) ? points : 0));
   for (const [version, read, earned, needs] of [
-    ['format 2', (file: string) => released(FORMAT_2, file), POINTS_OF_FORMAT_2, needsHistory],
-    ['today', shipped, POINTS, needsShipped([solution!])],
+    [
+      'format 2',
+      (file: string) => released(FORMAT_2, file),
+      POINTS_OF_FORMAT_2[number],
+      needsHistory,
+    ],
+    ['today', shipped, total, needsShipped([solution!])],
   ] as const) {
     test(`exercise ${number} of ${version}, solved, gets all its points`, needs, (t) => {
       const directory = directoryWith(t, { 'a.ipynb': read(solution!) });
       const { rows, stdout, status } = runGrade(directory, ['--json', 'a.ipynb']);
       const [{ points, of }] = rows();
-      assert.deepEqual([points, of, status], [earned[number], POINTS[number], 0], stdout);
+      assert.deepEqual([points, of, status], [earned, total, 0], stdout);
     });
   }
 }
