@@ -36,13 +36,11 @@ export async function createWorkspace(
  * moved may import it by another path, such as `./lib` or `/home/a/course/lib/index`.
  */
 export function withCourseImport(source: string, notebook: FileEntry): string {
-  const exists = (file: string): boolean => fileNamedIn(notebook, file) !== undefined;
+  const exists = (file: string): boolean =>
+    isInstalled(file) || fileNamedIn(notebook, file) !== undefined;
   const isOtherModule = (specifier: string): boolean => {
     const lib = specifier.replace(/\/(index(\.[jt]s)?)?$/, '');
     if (lib === LIBRARY || exists(`${lib}/course/run.mjs`)) return false;
-    if (isInOtherPackage(lib)) return true;
-    // The course's lib has no index.js, because its compiled files are in lib/dist.
-    if (path.isAbsolute(lib)) return existsSync(`${lib}/index.js`);
     const endings = ['.ts', '.js', '/index.ts', '/index.js', '/index.json'];
     return endings.some((ending) => exists(lib + ending));
   };
@@ -51,10 +49,14 @@ export function withCourseImport(source: string, notebook: FileEntry): string {
   );
 }
 
-/** Returns whether a path to a directory called `lib` leads into any package but the course's own. */
-function isInOtherPackage(lib: string): boolean {
-  const parts = path.normalize(lib).split(path.sep);
-  return parts.includes('node_modules') && parts.at(-2) !== 'lease-lab';
+/**
+ * Returns whether an absolute path, or a path into a package, leads to a file on the grader's machine.
+ * A package that the grader lacks may be the course itself, under any name.
+ */
+function isInstalled(file: string): boolean {
+  if (path.isAbsolute(file) && existsSync(file)) return true;
+  const [, inPackage] = /.*\bnode_modules\/(.*)/.exec(path.normalize(file)) ?? [];
+  return inPackage !== undefined && existsSync(path.join(PACKAGES, inPackage));
 }
 
 /**
@@ -66,11 +68,13 @@ const LIBRARY = '../lib';
 const PATH_TO_LIB =
   /(?<=\bfrom\s?['"])[./][^'"\n]{0,300}(?<=\/)lib(\/|\/index(\.[jt]s)?)?(?=['"])/g;
 
+const PACKAGES = path.join(require.resolve('lodash/package.json'), '../..');
+
 const LINKS = new Map([
   ['lib', path.join(LIBRARY_ROOT, 'lib')],
   ['data', path.join(LIBRARY_ROOT, 'data')],
   ['package.json', path.join(LIBRARY_ROOT, 'package.json')], // This resolves 'lease-lab'.
-  ['node_modules', path.join(require.resolve('lodash/package.json'), '../..')],
+  ['node_modules', PACKAGES],
 ]);
 
 /**

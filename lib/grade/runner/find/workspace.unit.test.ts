@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { entryAt, type FileEntry } from './entries';
 import { directoryWith } from '../test/fixtures';
+import { LIBRARY_ROOT } from '../../../root';
 import { withScratch } from '../scratch';
 import { createWorkspace, withCourseImport } from './workspace';
 
@@ -18,11 +19,13 @@ test("importing the library doesn't list the directory of the whole class", asyn
 for (const [specifier, expected = specifier] of [
   ['../node_modules/pg/lib'],
   ['../node_modules/pg/lib/index.js'],
-  ['../../node_modules/@scope/name/dist/lib/index'],
+  ['../../node_modules/pg/lib/index'],
   ['../node_modules/lease-lab/node_modules/pg/lib/'],
   ['./settings/lib/index'],
   ['../node_modules/lease-lab/lib', '../lib'],
   ['/home/a/node_modules/lease-lab/lib/index.js', '../lib'],
+  ['../node_modules/renamed-course/lib/', '../lib'],
+  [`${LIBRARY_ROOT}/lib/index.ts`, '../lib'],
   ['../node_modules/../lib/index', '../lib'],
   ['/home/a/course/lib/index.js', '../lib'],
 ]) {
