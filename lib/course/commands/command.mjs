@@ -148,7 +148,8 @@ export function handOver(program, args, options) {
 export function exitOnSignals() {
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
   const exit = (/** @type {NodeJS.Signals} */ signal) => {
-    // Undocumented: Node 20 aborts if it exits while a standard stream is a terminal that has closed.
+    // Undocumented: Node 20 aborts if it exits while a standard stream is a terminal that has hung
+    // up, so the last listener closes those streams.
     if (signal === 'SIGHUP') process.on('exit', () => [0, 1, 2].forEach((fd) => closeSync(fd)));
     process.exit(128 + constants.signals[signal]);
   };
@@ -157,7 +158,8 @@ export function exitOnSignals() {
 }
 
 /**
- * Installs and compiles whatever is missing, and returns whether that succeeded.
+ * Installs and compiles whatever is missing, and returns whether that succeeded. It is asynchronous
+ * so that a signal to this process can end the set-up too.
  *
  * @param {('--no-python' | '--tools')[]} flags
  * @returns {Promise<boolean>}

@@ -33,7 +33,9 @@ export async function createWorkspace(
 
 /**
  * Returns the source with every import of the library changed to `../lib`. A notebook that has been
- * moved may import it by another path, such as `./lib` or `/home/a/course/lib/index`.
+ * moved may import it by another path, such as `./lib` or `/home/a/course/lib/index`. A path
+ * stays as it is only if it leads to another module that the grader can find, because a missing
+ * directory or package may be the learner's copy of the course.
  */
 export function withCourseImport(source: string, notebook: FileEntry): string {
   const exists = (file: string): boolean =>
@@ -49,10 +51,7 @@ export function withCourseImport(source: string, notebook: FileEntry): string {
   );
 }
 
-/**
- * Returns whether an absolute path, or a path into a package, leads to a file on the grader's machine.
- * A package that the grader lacks may be the course itself, under any name.
- */
+/** Returns whether an absolute path, or a path into a package, leads to a file on the grader's machine. */
 function isInstalled(file: string): boolean {
   if (path.isAbsolute(file) && existsSync(file)) return true;
   const [, inPackage] = /.*\bnode_modules\/(.*)/.exec(path.normalize(file)) ?? [];
