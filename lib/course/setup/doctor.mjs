@@ -171,7 +171,9 @@ function installation(undoEdits) {
       restore ?? install,
       restore ? 'package-lock.json is missing' : forOtherNode || packageDamage,
     ),
-    failure ? finding('compiled lib', false, undoEdits, failure) : compiled,
+    failure
+      ? finding('compiled lib', false, `correct the mistake in lib, or ${undoEdits}`, failure)
+      : compiled,
     venvDamage
       ? finding('.venv', false, install, venvDamage)
       : finding('.venv', jupyterLab && `JupyterLab ${jupyterLab}`, fix(hasVenv, '.venv/bin')),

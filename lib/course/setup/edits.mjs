@@ -13,8 +13,9 @@ const MAX_NAMED_FILES = 3;
  * @returns {{ description: string, advice: string } | undefined}
  */
 export function findLibraryEdits() {
-  // In the middle of an update, the files that differ are the newer course's, and have to stay.
-  const edited = isUpdateUnfinished() ? [] : listEditedFiles();
+  // During an update or a merge, the files that differ may be the newer course's, and have to stay.
+  if (isUpdateUnfinished() || tryGit(['rev-parse', '--verify', 'MERGE_HEAD'])) return undefined;
+  const edited = listEditedFiles();
   if (edited.length === 0) return undefined;
   const names = edited.slice(0, MAX_NAMED_FILES);
   if (edited.length > names.length) names.push(`${edited.length - names.length} more`);

@@ -72,7 +72,7 @@ for (const [kind, prepare] of Object.entries(KINDS)) {
     assert.ok(stderr.includes(edited.found) && stderr.includes(edited.mend), stderr);
     assert.deepEqual(
       [compiled.found, compiled.stops, compiled.mend],
-      ["doesn't compile", true, edited.mend],
+      ["doesn't compile", true, `correct the mistake in lib, or ${edited.mend}`],
     );
     follow(course, compiled.mend);
     assert.equal(setUp(course).status, 0);
@@ -83,7 +83,8 @@ test('if an edit compiles but throws, the fix is to restore it and not to reinst
   const course = installedCourse(t, KINDS['a zip']).write({ [LEASE]: `${SHIPPED}x` });
   assert.equal(setUp(course).status, 0);
   const { edited, compiled } = examine(course);
-  assert.deepEqual([compiled.found, compiled.mend], ["doesn't load", edited.mend]);
+  assert.equal(compiled.found, "doesn't load");
+  assert.ok(compiled.mend.endsWith(edited.mend), compiled.mend);
 });
 
 test('of many changed or deleted files, three are named and all are restored', (t) => {
@@ -99,6 +100,14 @@ test("the files of an unfinished update don't count as edits", (t) => {
   const course = installedCourse(t, KINDS['a zip']).write({ [LEASE]: '' });
   assert.ok(examine(course).edited);
   course.sh('mkdir .lease-lab/updating');
+  assert.equal(examine(course).edited, undefined);
+});
+
+test("the files of a merge that isn't committed yet don't count as edits", (t) => {
+  const course = installedCourse(t, KINDS['a clone']);
+  course.sh(`git checkout -qb newer; echo >> ${LEASE}; git commit -qam Newer; git checkout -q -`);
+  course.sh('git merge --no-ff --no-commit newer');
+  assert.notEqual(course.read(LEASE), SHIPPED);
   assert.equal(examine(course).edited, undefined);
 });
 
