@@ -28,6 +28,7 @@ export const RELEASES = {
   '1.11.1': '8099069',
   '1.11.2': '47f5fed',
   '1.11.3': '7e2a145',
+  '1.11.4': '16eb90d',
 };
 
 const COMMITS = Object.values(RELEASES);
