@@ -69,7 +69,8 @@ export async function compile(build, run) {
     try {
       await run(process.execPath, [TSC, ...build.args]);
     } catch (error) {
-      const edits = findLibraryEdits();
+      // Whoever runs the type check has probably edited lib on purpose, and wants to keep the edits.
+      const edits = build === LIBRARY && findLibraryEdits();
       if (!edits) throw error;
       const { message } = /** @type {Error} */ (error);
       const advice = `${edits.description}\nTo restore the library, ${edits.advice}.`;

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { isSame, readFile, readFiles, STATE } from '../update/files.mjs';
 import { readCommit, tryGit } from '../update/git.mjs';
+import { replacedVersion } from '../update/old-version.mjs';
 import { isClone, ORIGINAL } from '../update/original.mjs';
 
 const MAX_NAMED_FILES = 3;
@@ -19,10 +20,13 @@ export function findLibraryEdits() {
   if (edited.length === 0) return undefined;
   const names = edited.slice(0, MAX_NAMED_FILES);
   if (edited.length > names.length) names.push(`${edited.length - names.length} more`);
-  const restore = isClone() ? 'git checkout HEAD -- lib' : `cp -R ${ORIGINAL}/lib .`;
+  const restore = isClone() ? 'git stash push -- lib' : `cp -R ${ORIGINAL}/lib .`;
+  const effect = isClone()
+    ? 'sets aside your edits to the files in lib ("git stash pop" brings them back)'
+    : 'discards your edits to the files in lib';
   return {
     description: `You have changed ${new Intl.ListFormat('en-GB').format(names)}. Lessons and checks use the files in lib, so a change there can make a right answer fail.`,
-    advice: `run "${restore}" in the course's directory, which discards your edits to the files in lib, and then restart any running kernel`,
+    advice: `run "${restore}" in the course's directory, which ${effect}, and then restart any running kernel`,
   };
 }
 
@@ -34,7 +38,9 @@ export function isUpdateUnfinished() {
 /** Returns the paths of the course's files in lib that have been changed or deleted. @returns {string[]} */
 function listEditedFiles() {
   try {
-    const shipped = isClone() ? readCommit('HEAD') : readFiles(ORIGINAL, ['lib']);
+    const shipped = isClone() ? readCommit('HEAD') : readFiles(ORIGINAL, ['lib', 'package.json']);
+    // If a newer zip was unpacked over the course, restoring lib would bring the older version back.
+    if (replacedVersion(shipped, readFiles('.', ['package.json']))) return [];
     return [...shipped.keys()].filter(
       (path) => path.startsWith('lib/') && !isSame(shipped.get(path), readFile(path)),
     );

@@ -8,7 +8,10 @@ import { Directory } from '../../test/scratch';
 const LEASE = 'lib/sim/lease.ts';
 const SHIPPED = 'export const step = 1;\n';
 const OTHERS = ['a', 'b', 'c', 'd'].map((name) => `lib/sim/${name}.ts`);
-const KINDS = { 'a clone': 'git init -q; git add lib data; git commit -qm First', 'a zip': 'true' };
+const KINDS = {
+  'a clone': 'git init -q; git add package.json lib data; git commit -qm First',
+  'a zip': 'true',
+};
 
 const setUp = (course: Directory) =>
   course.attempt('node', resolve('lib/course/run.mjs'), '--no-python', 'true');
@@ -17,11 +20,14 @@ function installedCourse(t: TestContext, prepare: string): Directory {
   const course = Directory.scratch(t)
     .copy('tsconfig.json', 'lib/package.json', 'lib/course/setup/tsconfig.library.json')
     .write({
+      'package.json': '{ "version": "1.0.0" }',
       'package-lock.json': '{}',
       'node_modules/.installed-lock.json': '{}',
+      'node_modules/.installed-tools.json': '{}',
       'node_modules/.bin/tsc': '',
       'data/monday.csv': 'shipped',
       'lib/manifest.json': '{ "notebooks": [] }',
+      'lib/course/run.mjs': '',
       'lib/index.ts': "export * from './sim/lease';",
       [LEASE]: SHIPPED,
       ...Object.fromEntries(OTHERS.map((file) => [file, ''])),
@@ -42,7 +48,9 @@ function examine(course: Directory) {
   return { edited: named('edited lib'), compiled: named('compiled lib') };
 }
 
-const follow = (course: Directory, advice: string) => course.sh(advice.split('"')[1]);
+/** Runs a command that the advice quotes, without the git identity that `sh` provides. */
+const follow = (course: Directory, advice: string, index = 0) =>
+  course.run('sh', '-c', [...advice.matchAll(/"(.*?)"/g)][index][1]);
 
 for (const [kind, prepare] of Object.entries(KINDS)) {
   test(`in ${kind}, a note names an edited file, and its command restores only lib`, (t) => {
@@ -54,7 +62,7 @@ for (const [kind, prepare] of Object.entries(KINDS)) {
     });
     const { edited, compiled } = examine(course);
     assert.match(edited.found, /^You have changed lib\/sim\/lease\.ts\. Lessons and checks use/);
-    assert.match(edited.mend, /discards your edits/);
+    assert.match(edited.mend, kind === 'a zip' ? /discards your edits/ : /sets aside your edits/);
     assert.deepEqual([edited.stops, compiled.stops, compiled.mend], [false, false, 'npm start']);
     follow(course, edited.mend);
     assert.deepEqual(
@@ -77,7 +85,38 @@ for (const [kind, prepare] of Object.entries(KINDS)) {
     follow(course, compiled.mend);
     assert.equal(setUp(course).status, 0);
   });
+
+  test(`in ${kind}, an author's type error gets no advice to restore the library`, (t) => {
+    const course = installedCourse(t, prepare).write({ [LEASE]: "export const step: 1 = 'one';" });
+    const { status, stderr } = course.attempt('node', resolve('lib/course/run.mjs'), 'test:unit');
+    assert.equal(status, 1);
+    assert.match(stderr, /lib\/sim\/lease\.ts.*TS2322/);
+    assert.doesNotMatch(stderr, /You have changed|restore/);
+    assert.ok(examine(course).edited);
+  });
+
+  test(`in ${kind}, the files of a newer zip don't count as edits`, (t) => {
+    const course = installedCourse(t, prepare).write({ [LEASE]: '' });
+    course.write({ 'package.json': '{ "version": "1.0.0", "dependencies": {} }' });
+    assert.ok(examine(course).edited);
+    course.write({ 'package.json': '{ "version": "1.0.1" }' });
+    assert.equal(examine(course).edited, undefined);
+  });
 }
+
+test("in a clone, the advice's second command brings the edits back", (t) => {
+  const course = installedCourse(t, KINDS['a clone']);
+  course.sh('git config user.useConfigOnly true'); // Git would otherwise guess an identity.
+  course.write({ [LEASE]: 'edited', [OTHERS[0]]: 'staged', 'data/monday.csv': 'mine' });
+  course.sh(`git add ${OTHERS[0]} data`);
+  const { mend } = examine(course).edited;
+  const texts = () => [LEASE, OTHERS[0], 'data/monday.csv'].map((file) => course.read(file));
+  follow(course, mend);
+  assert.deepEqual(texts(), [SHIPPED, '', 'mine']);
+  course.write({ 'data/monday.csv': 'mine, later' });
+  follow(course, mend, 1);
+  assert.deepEqual(texts(), ['edited', 'staged', 'mine, later']);
+});
 
 test('if an edit compiles but throws, the fix is to restore it and not to reinstall', (t) => {
   const course = installedCourse(t, KINDS['a zip']).write({ [LEASE]: `${SHIPPED}x` });
