@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { inScratchDirectory, isSame, readFile } from './files.mjs';
 import { fetchCommit, git, gitList, identity, readCommit, readIndex, tryGit } from './git.mjs';
 import { backUp, hasConflictMarks, mergeCourse } from './merge-files.mjs';
-import { withoutPossibleEdits } from './original.mjs';
+import { COURSE_MARKER, withoutPossibleEdits } from './original.mjs';
 import { UPDATE_SUBJECT } from './pulls.mjs';
 import { NO_SOURCE } from './source.mjs';
 
@@ -48,13 +48,14 @@ function upstream() {
 
 /**
  * Returns the base for a repository that was made from a template or a zip, and so shares no history
- * with the course. Its first commit may also hold the learner's own files. Those are left out,
- * because the merge would otherwise conclude that the course had deleted them.
+ * with the course. The base is the first commit that has the course, without the learner's own
+ * files, because the merge would otherwise conclude that the course had deleted them.
  *
  * @param {Files} theirs
  */
 function firstCommit(theirs) {
-  const [first] = git(['rev-list', '--max-parents=0', '--first-parent', 'HEAD']).split('\n');
+  const commits = git(['rev-list', '--reverse', '--first-parent', 'HEAD', '--', COURSE_MARKER]);
+  const [first] = commits.split('\n');
   const files = [...withoutPossibleEdits(readCommit(first))];
   return new Map(files.filter(([path]) => theirs.has(path) || path.startsWith('lib/')));
 }

@@ -12,6 +12,9 @@ import { NO_SOURCE, readSource } from './source.mjs';
 /** The directory that holds the copy of the course as it was shipped. */
 export const ORIGINAL = `${STATE}/original`;
 
+/** Every release has this file, so it shows whether a commit has the course. */
+export const COURSE_MARKER = 'lib/course/run.mjs';
+
 /**
  * Returns whether a course has a git history to update from.
  *
@@ -25,10 +28,12 @@ export function isClone(cwd = '.') {
 }
 
 /**
- * Makes the copy, unless it exists or the course is a clone. In a zip, the first command does this.
+ * Makes the copy, unless it exists or the course is committed. In a zip, the first command does this.
  */
 export function keepOriginal() {
-  if (existsSync(ORIGINAL) || isClone()) return;
+  if (existsSync(ORIGINAL)) return;
+  // A repository that git refuses to read may be a real clone, so only an empty listing counts.
+  if (isClone() && tryGit(['ls-tree', 'HEAD', COURSE_MARKER]) !== '') return;
   mkdirSync(STATE, { recursive: true });
   const partial = mkdtempSync(`${ORIGINAL}-`);
   writeFiles(partial, withoutPossibleEdits(readCourse('.')));
@@ -37,13 +42,12 @@ export function keepOriginal() {
 
 /**
  * Reads the newer course from a source, and returns the releases to merge in a course without
- * history.
+ * history. Call `keepOriginal` first.
  *
  * @param {string | undefined} source
  * @returns {import('./update.mjs').Releases}
  */
 export function releasesOfCopy(source) {
-  keepOriginal();
   if (!source) throw new Error(NO_SOURCE);
   const base = readFiles(ORIGINAL);
   const theirs = readSource(source);

@@ -8,7 +8,7 @@ import { isWritable, SHARED_RELEASE } from './installation.mjs';
 import { redoLineMerges } from './line-merges.mjs';
 import { applyChanges, BACKUP, mergeCourse } from './merge-files.mjs';
 import { backedUpVersion, replacedVersion } from './old-version.mjs';
-import { isClone, releasesOfCopy } from './original.mjs';
+import { isClone, keepOriginal, releasesOfCopy } from './original.mjs';
 import { rescue } from './rescue.mjs';
 import { rememberSource, resolveSource, savedSource } from './source.mjs';
 
@@ -79,6 +79,7 @@ function isSharedInstallation() {
 /** @param {string | undefined} named */
 function updateFrom(named) {
   const source = named ? resolveSource(named, process.env.INIT_CWD ?? '.') : savedSource();
+  keepOriginal(); // This comes first, because a course that has the copy doesn't count as a clone.
   const releases = isClone() ? releasesOfClone(source) : releasesOfCopy(source);
   const { base, theirs, record } = releases;
   if (!theirs.has('lib/course/update/main.mjs')) {
