@@ -12,7 +12,7 @@ const SET_UP = ['lib/course/run.mjs', '--no-python', 'true'];
 const NPM = `#!/bin/sh
 mkdir -p node_modules/typescript/bin; : > node_modules/typescript/bin/tsc
 if [ ! -e interrupted ]; then
-  : > interrupted; trap '' INT TERM HUP; echo unpacking; exec sleep 600
+  : > interrupted; trap '' INT TERM HUP; echo waiting; exec sleep 600
 fi
 mkdir node_modules/.bin`;
 
@@ -30,17 +30,17 @@ function bareCourse(t: TestContext): Directory {
   return course;
 }
 
-/** Sends a signal to a command while npm is unpacking, and returns its exit code once npm has ended too. */
+/** Signals a command while its child is waiting, and returns its exit code once the child has ended too. */
 async function interrupt({ path, env }: Directory, args: string[], signal: NodeJS.Signals) {
   const command = spawn(process.execPath, args, { cwd: path, env, detached: true });
-  command.stderr.on('data', (text) => `${text}`.includes('unpacking') && command.kill(signal));
+  command.stderr.on('data', (text) => `${text}`.includes('waiting') && command.kill(signal));
   try {
-    // npm shares the command's output, which therefore stays open for as long as npm runs.
+    // The child shares the command's output, which therefore stays open for as long as the child runs.
     const [code] = await once(command, 'close', { signal: AbortSignal.timeout(30_000) });
     return code;
   } catch {
     process.kill(-command.pid!, 'SIGKILL');
-    assert.fail(`npm was still running after ${signal}.`);
+    assert.fail(`The command's child was still running after ${signal}.`);
   }
 }
 
@@ -69,9 +69,29 @@ const skip = spawnSync('pgrep').error && 'pgrep is missing: install procps.';
 
 test('the programs that an installer has started end too', { skip }, async (t) => {
   const course = bareCourse(t).write({
-    'bin/npm': `#!/bin/sh\nsh -c 'sleep 600 & echo unpacking; wait' & wait`,
+    'bin/npm': `#!/bin/sh\nsh -c 'sleep 600 & echo waiting; wait' & wait`,
   });
   assert.equal(await interrupt(course, SET_UP, 'SIGTERM'), 143);
+});
+
+test('after the set-up, SIGTERM ends the command that it has handed over to', async (t) => {
+  const course = bareCourse(t).write({
+    interrupted: '', // With this file, npm finishes at once.
+    'command.cjs': `process.on('SIGTERM', () => process.exit(7));
+      console.error('waiting');
+      setTimeout(() => {}, 600_000);`,
+    // A signal's listener can't run in the middle of the hand-over, so SIGTERM comes after it.
+    'relay.cjs': "process.on('SIGUSR2', () => process.kill(process.pid, 'SIGTERM'));",
+  });
+  const args = ['-r', './relay.cjs', 'lib/course/run.mjs', '--no-python', 'node', 'command.cjs'];
+  assert.equal(await interrupt(course, args, 'SIGUSR2'), 7);
+});
+
+test("an interrupted npm beside a finished .venv isn't blamed on a copy", async (t) => {
+  const course = bareCourse(t).write({ '.venv/installed-requirements.txt': '' });
+  await interrupt(course, SET_UP, 'SIGINT');
+  const { stderr } = course.attempt('node', ...SET_UP);
+  assert.match(stderr, /^node_modules isn't completely installed\.$/m);
 });
 
 test("a .venv whose installation was interrupted isn't blamed on a copy", (t) => {
