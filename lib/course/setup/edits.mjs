@@ -40,7 +40,8 @@ function listEditedFiles() {
   try {
     const shipped = isClone() ? readCommit('HEAD') : readFiles(ORIGINAL, ['lib', 'package.json']);
     // If a newer zip was unpacked over the course, restoring lib would bring the older version back.
-    if (replacedVersion(shipped, readFiles('.', ['package.json']))) return [];
+    const hasOtherVersion = replacedVersion(shipped, readFiles('.', ['package.json']));
+    if (hasOtherVersion) return [];
     return [...shipped.keys()].filter(
       (path) => path.startsWith('lib/') && !isSame(shipped.get(path), readFile(path)),
     );

@@ -28,11 +28,12 @@ export function isClone(cwd = '.') {
 }
 
 /**
- * Makes the copy, unless it exists or the course is committed. In a zip, the first command does this.
+ * Makes the copy, unless it exists or git's HEAD has the course. In a zip, the first command does this.
  */
 export function keepOriginal() {
   if (existsSync(ORIGINAL)) return;
-  // A repository that git refuses to read may be a real clone, so only an empty listing counts.
+  // If git refuses to read the repository, `tryGit` returns `undefined`. No copy is made then
+  // either, because a real clone with a copy would be treated as a zip from then on.
   if (isClone() && tryGit(['ls-tree', 'HEAD', COURSE_MARKER]) !== '') return;
   mkdirSync(STATE, { recursive: true });
   const partial = mkdtempSync(`${ORIGINAL}-`);
@@ -42,12 +43,13 @@ export function keepOriginal() {
 
 /**
  * Reads the newer course from a source, and returns the releases to merge in a course without
- * history. Call `keepOriginal` first.
+ * history.
  *
  * @param {string | undefined} source
  * @returns {import('./update.mjs').Releases}
  */
 export function releasesOfCopy(source) {
+  keepOriginal();
   if (!source) throw new Error(NO_SOURCE);
   const base = readFiles(ORIGINAL);
   const theirs = readSource(source);
