@@ -48,8 +48,8 @@ function upstream() {
 
 /**
  * Returns the base for a repository that was made from a template or a zip, and so shares no history
- * with the course. The base is the first commit that has the course, without the learner's own
- * files, because the merge would otherwise conclude that the course had deleted them.
+ * with the course. The base is the first commit that has the course. The learner's own files outside
+ * lib are left out, because the merge would otherwise conclude that the course had deleted them.
  *
  * @param {Files} theirs
  */
