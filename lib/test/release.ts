@@ -29,6 +29,7 @@ export const RELEASES = {
   '1.11.2': '47f5fed',
   '1.11.3': '7e2a145',
   '1.11.4': '16eb90d',
+  '1.11.5': '74621db',
 };
 
 const COMMITS = Object.values(RELEASES);
