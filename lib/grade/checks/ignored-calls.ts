@@ -9,8 +9,8 @@ export class IgnoredCalls {
   keyword: 'await' | 'yield' = 'await';
   /** The reply to the latest request through a watched resource. */
   latest?: Promise<unknown>;
-  /** Whether one of those requests or its reply was lost, even if the code caught the error. */
-  hasLostMessage = false;
+  /** The error of the latest request that lost a message, even if the code caught that error. */
+  latestLoss?: ConnectionLost;
   private readonly names = new Map<Promise<unknown>, string>();
   private firstOverlap?: string;
   private inProgress = 0;
@@ -52,6 +52,19 @@ export class IgnoredCalls {
     });
   }
 
+  /**
+   * Runs the learner's code. If a message is lost during that run and the code then throws, this
+   * throws the original `ConnectionLost`, because the code may have replaced it with its own error.
+   */
+  async rethrowingLoss(code: () => unknown): Promise<unknown> {
+    const earlierLoss = this.latestLoss;
+    try {
+      return await code();
+    } catch (error) {
+      throw this.latestLoss === earlierLoss ? error : this.latestLoss;
+    }
+  }
+
   private addRequest(method: string, reply: unknown): unknown {
     if (!(reply instanceof Promise)) return reply;
     if (this.names.size >= MAX_IGNORED) {
@@ -64,7 +77,7 @@ export class IgnoredCalls {
       this.firstOverlap ??= `Your code calls \`${method}\` before it has awaited \`${this.first}\`, so both requests are in progress at once.`;
     const onEnd = (outcome: unknown): void => {
       this.inProgress -= 1;
-      this.hasLostMessage ||= outcome instanceof ConnectionLost;
+      if (outcome instanceof ConnectionLost) this.latestLoss = outcome;
     };
     this.inProgress += 1;
     reply.then(onEnd, onEnd);

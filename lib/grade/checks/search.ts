@@ -97,7 +97,7 @@ async function search<Shared extends RaceShared>(
   // `race` replays a counterexample last, so these variables end up describing that run.
   let problem: string | undefined;
   const calls: Record<string, IgnoredCalls> = {};
-  const isExempt = (): boolean => losesNothing.some((name) => calls[name].hasLostMessage);
+  const isExempt = (): boolean => losesNothing.some((name) => calls[name].latestLoss);
   const reword = (reason: string): string => scenario.messageIfUnrepeatable ?? inOwnTerms(reason);
   const asProperty =
     (rule: Rule<Shared>): RaceProperty<Shared> =>

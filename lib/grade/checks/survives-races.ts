@@ -87,7 +87,7 @@ function scenarioOf<Resource extends object>(
   };
 }
 
-/** Returns a client that calls the answer, and calls it again after each uncaught lost message. */
+/** Returns a client that calls the answer, and calls it again if it throws after a lost message. */
 function clientOf(
   answer: unknown,
   { method, args = [] }: Client,
@@ -101,9 +101,11 @@ function clientOf(
   return async ({ storage }, _, calls) => {
     for (;;) {
       try {
-        const result = job.call(answer, storage, ...structuredClone(args));
-        const isGenerator = typeof Object(result).next === 'function';
-        return await (isGenerator ? runGenerator(result, calls) : result);
+        return await calls.rethrowingLoss(() => {
+          const result = job.call(answer, storage, ...structuredClone(args));
+          const isGenerator = typeof Object(result).next === 'function';
+          return isGenerator ? runGenerator(result, calls) : result;
+        });
       } catch (error) {
         if (!(error instanceof ConnectionLost)) throw error;
       }

@@ -4,8 +4,9 @@ import type { Race } from '../checks/survives-races';
 export class Log {
   readonly entries: string[] = [];
 
-  append(entry: string): void {
-    this.entries.push(entry);
+  /** Returns the number of entries. */
+  append(entry: string): number {
+    return this.entries.push(entry);
   }
 }
 

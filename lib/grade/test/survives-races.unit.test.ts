@@ -33,6 +33,45 @@ test('a client starts again after a lost message, but not after any other error'
   assert.match(message, /threw `Error: Oops`/);
 });
 
+class AppendError extends Error {
+  constructor(readonly original: unknown) {
+    super('Not appended');
+  }
+}
+
+const OWN_ERRORS: Record<string, (cause: unknown) => unknown> = {
+  'an error with a cause': (cause) => new Error('Not appended', { cause }),
+  'an error without a cause': () => new Error('Not appended'),
+  'an error of its own class': (cause) => new AppendError(cause),
+  'an AggregateError': (cause) => new AggregateError([cause]),
+  'a string': () => 'Not appended',
+};
+
+for (const [kind, wrap] of Object.entries(OWN_ERRORS)) {
+  test(`a client that throws ${kind} starts again after each lost message`, async () => {
+    const check = survivesRaces({ ...raceWithRequests(1), faults: { lost: 2 } });
+    const verdict = await check((log: Log, name: string) =>
+      appendEntries(log, name, 1).catch((cause) => Promise.reject(wrap(cause))),
+    );
+    assert.equal(verdict.result, 'passed', verdict.message);
+    assert.deepEqual(verdict, await check(appendEntries));
+  });
+}
+
+test("a message that an earlier call lost doesn't excuse an error", async () => {
+  const check = survivesRaces<Log>({
+    resource: () => new Log(),
+    clients: { A: {} },
+    faults: { lost: 1 },
+    describeViolation: () => undefined,
+  });
+  // The second entry exists only if the reply to the first call was lost.
+  const { message } = await check(async (log: Log) => {
+    if ((await log.append('entry')) > 1) throw new Error('Appended twice');
+  });
+  assert.equal(message, 'Your function threw `Error: Appended twice` when A ran it.');
+});
+
 test('a generator takes no simulated time, unless it loops without sending requests', async () => {
   const check = survivesRaces<Log>({
     resource: () => new Log(),
