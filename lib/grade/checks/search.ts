@@ -3,8 +3,8 @@ import mapValues from 'lodash/mapValues';
 import { isNoteOnInvisible } from '../../race/core/invisible';
 import {
   race,
+  type RaceCounterexample,
   RaceError,
-  type RaceFailure,
   type RaceHandles,
   type RaceOptions,
   type RaceOutcome,
@@ -143,7 +143,7 @@ async function search<Shared extends RaceShared>(
     scenario.findCause?.(run.steps) ??
     Object.values(calls).find((each) => each.missingAwait)?.missingAwait;
   const effect = counterexample
-    ? (describeEnd(counterexample.failure) ?? problem)
+    ? (describeEnd(counterexample) ?? problem)
     : `Your function still hadn't finished after ${words(run.steps.length)} steps, so the check stopped the run. ${scenario.adviceIfEndless ?? 'Look for a loop that repeats without making progress.'}`;
   // If a script can't be compiled, everything else that went wrong is only a consequence.
   const message =
@@ -153,12 +153,15 @@ async function search<Shared extends RaceShared>(
   return { result, failure: { ...verdict, hint: scenario.findHint?.(run) } };
 }
 
-function describeEnd(failure: RaceFailure): string | undefined {
+function describeEnd({ failure, steps }: RaceCounterexample): string | undefined {
   if (failure.kind === 'stuck')
     return `Your function waited for ever when ${failure.clients[0]} ran it.`;
   if (failure.kind !== 'threw') return undefined;
   const error = failure.error instanceof Uncaught ? failure.error.error : failure.error;
-  return `Your function threw ${quote(error)} when ${failure.client} ran it.`;
+  const message = `Your function threw ${quote(error)} when ${failure.client} ran it.`;
+  const mayBeTimeout = failure.error instanceof Uncaught && steps.at(-1)?.kind === 'timer';
+  if (!mayBeTimeout) return message;
+  return `${message} If that error comes from a timeout that you added, remove the timeout, because this check lets a reply be very slow.`;
 }
 
 /** Rewords a complaint of `race`, whose advice is about options that the learner doesn't have. */

@@ -106,6 +106,28 @@ test('an error in a timer is quoted like any other', async () => {
   assert.match(message, /^Your function threw `Error: Too late` when [AB] ran it\.$/);
 });
 
+test('an error that the answer throws directly after a timer gets advice about timeouts', async () => {
+  const { message } = await judge(
+    (counter) =>
+      new Promise((resolve, reject) => {
+        setTimeout(() => reject(new Error('Timed out')), 30_000);
+        counter.increment().then(resolve, reject);
+      }),
+    { faults: { slow: 1 } },
+  );
+  assert.match(message, /^Your function threw `Error: Timed out` .* If .* timeout.* slow\.$/);
+});
+
+test('an error that follows a reply gets no such advice, even if a timer fired earlier', async () => {
+  const { message } = await judge(async (counter) => {
+    // The search simulates this timer, so the test takes no real time.
+    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    await counter.increment();
+    throw new Error('Oops');
+  });
+  assert.match(message, /^Your function threw `Error: Oops` when [AB] ran it\.$/);
+});
+
 test("a resource that can't be opened isn't blamed on the answer", async () => {
   const counter = { open: () => Promise.reject(new SetupError('The server has stopped.')) };
   await assert.rejects(

@@ -26,6 +26,16 @@ export function answersOf(entry: ManifestEntry): Answer[] {
     .map(({ id, source }) => ({ id, stub: stubs[id], solved: source }));
 }
 
+/** These tasks use a helper from an earlier cell. So does a copy of such a task, whose id has a suffix. */
+const EARLIER_CELLS: Record<string, string | undefined> = {
+  'ts-task-fenced-deposit': 'ts-bad-deposit',
+};
+
+/** Returns the id of the cell that has to run before a task, if there is one. */
+export function earlierCellOf(taskId: string): string | undefined {
+  return Object.entries(EARLIER_CELLS).find(([task]) => taskId.startsWith(task))?.[1];
+}
+
 /** Returns a lesson's puzzles, each with the folded fix applied to its design. */
 export function puzzlesOf({ file }: ManifestEntry): Answer[] {
   const notebook = readNotebook(file);

@@ -3,19 +3,15 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { test } from 'node:test';
 import { startKernel } from '../../kernel/test/kernel';
+import { earlierCellOf } from './answers';
 import { cellsOf, lessons, readNotebook, tasksOf } from './cells';
-
-/** These tasks use a helper from an earlier cell. So does a copy of such a task, whose id has a suffix. */
-const EARLIER_CELLS: Record<string, string | undefined> = {
-  'ts-task-fenced-deposit': 'ts-bad-deposit',
-};
 
 for (const { file } of lessons) {
   for (const { id, stub, solved } of tasksOf(file)) {
     test(`${file}: the stub is not attempted, and the folded answer is right`, async (t) => {
       const kernel = await startKernel({ folder: resolve('notebooks') });
       t.after(kernel.close);
-      const earlierId = Object.entries(EARLIER_CELLS).find(([task]) => id.startsWith(task))?.[1];
+      const earlierId = earlierCellOf(id);
       const earlier = cellsOf(readNotebook(file)).find((cell) => cell.id === earlierId);
       if (earlier) await kernel.runCell(earlier.id, earlier.source);
       assert.match((await kernel.runCell(id, stub)).output, /○ .*Not attempted/);
