@@ -37,6 +37,17 @@ export async function inOwnSchema(db: Queries, sql: string): Promise<string> {
   return sql.replace(publicSchema, schema);
 }
 
+/**
+ * Finds a column that the learner has renamed. It returns the column whose name contains one of
+ * these lowercase words, in any letter case, unless no column or several columns do.
+ */
+export function findAlias(row: Row, ...words: string[]): string | undefined {
+  const matches = Object.keys(row).filter((column) =>
+    words.some((word) => column.toLowerCase().includes(word)),
+  );
+  return matches.length === 1 ? matches[0] : undefined;
+}
+
 /** Adds a note to a failure if the statement has an invisible character inside quotes, where it counts. */
 export function withNoteOnInvisible(verdict: Verdict, sql: string): Verdict {
   const found = verdict.result === 'failed' && findInvisible(sql, 'SQL');

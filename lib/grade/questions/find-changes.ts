@@ -3,7 +3,7 @@ import type { Shop } from '../../real/importer/shop';
 import type { Row } from '../../real/servers/database';
 import { dataTable } from '../../show/data-table';
 import { quote } from '../checks/message';
-import type { Statement } from '../checks/on-postgres';
+import { findAlias, type Statement } from '../checks/on-postgres';
 import { failed, passed, UnreadableAnswer, type Verdict } from '../checks/question';
 
 /**
@@ -98,7 +98,8 @@ async function createHistory({ query, pods }: Shop): Promise<Change[]> {
 
 /** Returns the entry that a row of the learner's result names, and throws if it names none. */
 function entryOf(row: Row, history: Change[]): number {
-  const column = Object.keys(row).find((name) => name.toLowerCase() === 'entry');
+  const column =
+    Object.keys(row).find((name) => name.toLowerCase() === 'entry') ?? findAlias(row, 'entry');
   if (!column)
     throw new UnreadableAnswer(
       'The result of your query has no column named `entry`. Add that column to your `SELECT`.',
@@ -106,6 +107,6 @@ function entryOf(row: Row, history: Change[]): number {
   const entry = Number(row[column]);
   if (history.some((change) => change.entry === entry)) return entry;
   throw new UnreadableAnswer(
-    `Your query returned ${quote(row[column])} in the column \`entry\`, but \`catalogue_history\` has no such entry.`,
+    `Your query returned ${quote(row[column])} in the column ${quote(column)}, but \`catalogue_history\` has no such entry.`,
   );
 }
