@@ -28,13 +28,16 @@ export function isClone(cwd = '.') {
 }
 
 /**
- * Makes the copy, unless it exists or git's HEAD has the course. In a zip, the first command does this.
+ * Makes the copy, unless it exists, git's HEAD has the course, or a merge is unfinished. In a zip,
+ * the first command does this.
  */
 export function keepOriginal() {
   if (existsSync(ORIGINAL)) return;
   // If git refuses to read the repository, `tryGit` returns `undefined`. No copy is made then
   // either, because a real clone with a copy would be treated as a zip from then on.
   if (isClone() && tryGit(['ls-tree', 'HEAD', COURSE_MARKER]) !== '') return;
+  // An unfinished pull may be bringing the course in, although HEAD doesn't have it yet.
+  if (isClone() && tryGit(['rev-parse', '--verify', 'MERGE_HEAD'])) return;
   mkdirSync(STATE, { recursive: true });
   const partial = mkdtempSync(`${ORIGINAL}-`);
   writeFiles(partial, withoutPossibleEdits(readCourse('.')));

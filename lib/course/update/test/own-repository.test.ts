@@ -95,6 +95,34 @@ test('update can be the first command in a course that was never committed', (t)
   assert.equal(mine.sh('git log --format=%s'), 'Initial commit\n');
 });
 
+test('starting the course during an unfinished pull leaves it a clone', (t) => {
+  const mine = learnerAfter(t, BEGIN);
+  mine.at('../course').write({ 'README.md': 'The course' }).sh(COMMIT);
+  mine.sh(
+    'git pull -q --no-rebase --allow-unrelated-histories ../course || test -f .git/MERGE_HEAD',
+  );
+  start(mine);
+  assert.equal(mine.has(ORIGINAL), false);
+
+  mine.edit(EXERCISE, { answer: 'mine' });
+  assert.match(update(mine), /^Git had stopped in the middle of a merge/);
+  assertUpdated(mine, 'mine');
+  assert.deepEqual([mine.has('.git/MERGE_HEAD'), mine.has(ORIGINAL)], [false, false]);
+});
+
+test('update finishes a pull before it decides whether the course needs a copy', (t) => {
+  // The pull brings only the learner's own files, so the course is still uncommitted afterwards.
+  const mine = learnerAfter(
+    t,
+    `${BEGIN}; git clone -q . ../laptop; (cd ../laptop; echo laptop > README.md; ${COMMIT})
+    echo desktop > README.md; ${COMMIT}; ${UNPACK}
+    git pull -q --no-rebase ../laptop || test -f .git/MERGE_HEAD`,
+  );
+  update(mine);
+  assertUpdated(mine, 'stub');
+  assert.deepEqual([mine.has('.git/MERGE_HEAD'), mine.has(ORIGINAL)], [false, true]);
+});
+
 test("a repository that git refuses to read isn't turned into a zip", (t) => {
   const mine = learnerAfter(t, repositories['whose root commit is the course']);
   mine.sh('rm .git/HEAD');
