@@ -28,15 +28,14 @@ export function isClone(cwd = '.') {
 }
 
 /**
- * Makes the copy, unless it exists, git's HEAD has the course, or a merge is unfinished. In a zip,
- * the first command does this.
+ * Makes the copy if the course needs one and doesn't have it yet. In a zip, the first command does this.
  */
 export function keepOriginal() {
   if (existsSync(ORIGINAL)) return;
-  // If git refuses to read the repository, `tryGit` returns `undefined`. No copy is made then
-  // either, because a real clone with a copy would be treated as a zip from then on.
+  // No copy is needed if HEAD has the course. If git refuses to read the repository, `tryGit` returns
+  // `undefined`. No copy is made then either, because a clone with a copy is treated as a zip.
   if (isClone() && tryGit(['ls-tree', 'HEAD', COURSE_MARKER]) !== '') return;
-  // An unfinished pull may be bringing the course in, although HEAD doesn't have it yet.
+  // An unfinished pull may be adding the course, although HEAD doesn't have it yet.
   if (isClone() && tryGit(['rev-parse', '--verify', 'MERGE_HEAD'])) return;
   mkdirSync(STATE, { recursive: true });
   const partial = mkdtempSync(`${ORIGINAL}-`);

@@ -9,7 +9,7 @@ export class IgnoredCalls {
   keyword: 'await' | 'yield' = 'await';
   /** The reply to the latest request through a watched resource. */
   latest?: Promise<unknown>;
-  /** The error of the latest request that lost a message, even if the code caught that error. */
+  /** The error from the latest lost request or reply, even if the code caught that error. */
   latestLoss?: ConnectionLost;
   private readonly names = new Map<Promise<unknown>, string>();
   private firstOverlap?: string;
@@ -53,15 +53,16 @@ export class IgnoredCalls {
   }
 
   /**
-   * Runs the learner's code. If a message is lost during that run and the code then throws, this
-   * throws the original `ConnectionLost`, because the code may have replaced it with its own error.
+   * Runs the learner's code. If the code throws any error after it has lost a message, this throws
+   * the original `ConnectionLost` instead, so that the caller knows that it has to retry.
    */
-  async rethrowingLoss(code: () => unknown): Promise<unknown> {
+  async runAndRethrowLoss(code: () => unknown): Promise<unknown> {
     const earlierLoss = this.latestLoss;
     try {
       return await code();
     } catch (error) {
-      throw this.latestLoss === earlierLoss ? error : this.latestLoss;
+      const hasLostMessage = this.latestLoss !== earlierLoss;
+      throw hasLostMessage ? this.latestLoss : error;
     }
   }
 

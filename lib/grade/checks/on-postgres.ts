@@ -38,8 +38,8 @@ export async function inOwnSchema(db: Queries, sql: string): Promise<string> {
 }
 
 /**
- * Finds a column that the learner has renamed. It returns the column whose name contains one of
- * these lowercase words, in any letter case, unless no column or several columns do.
+ * Finds a column that the learner has renamed. It returns the only column whose name, in lowercase,
+ * contains one of the words, or `undefined` if there isn't exactly one such column.
  */
 export function findAlias(row: Row, ...words: string[]): string | undefined {
   const matches = Object.keys(row).filter((column) =>

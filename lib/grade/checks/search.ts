@@ -161,7 +161,7 @@ function describeEnd({ failure, steps }: RaceCounterexample): string | undefined
   const message = `Your function threw ${quote(error)} when ${failure.client} ran it.`;
   const mayBeTimeout = failure.error instanceof Uncaught && steps.at(-1)?.kind === 'timer';
   if (!mayBeTimeout) return message;
-  return `${message} If that error comes from a timeout that you added, remove the timeout, because this check lets a reply be very slow.`;
+  return `${message} If that error comes from a timeout that you added, remove the timeout, because in this check a reply can be very slow.`;
 }
 
 /** Rewords a complaint of `race`, whose advice is about options that the learner doesn't have. */

@@ -87,7 +87,7 @@ function scenarioOf<Resource extends object>(
   };
 }
 
-/** Returns a client that calls the answer, and calls it again if it throws after a lost message. */
+/** Returns a client that calls the answer, and retries if the answer throws after a lost message. */
 function clientOf(
   answer: unknown,
   { method, args = [] }: Client,
@@ -101,7 +101,7 @@ function clientOf(
   return async ({ storage }, _, calls) => {
     for (;;) {
       try {
-        return await calls.rethrowingLoss(() => {
+        return await calls.runAndRethrowLoss(() => {
           const result = job.call(answer, storage, ...structuredClone(args));
           const isGenerator = typeof Object(result).next === 'function';
           return isGenerator ? runGenerator(result, calls) : result;

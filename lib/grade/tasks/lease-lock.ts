@@ -238,7 +238,7 @@ async function runCase(
     });
     const call = (method: keyof Lock): Promise<unknown> =>
       history
-        .addCall(client, method, () => calls.rethrowingLoss(() => lock[method](store, client)))
+        .addCall(client, method, () => calls.runAndRethrowLoss(() => lock[method](store, client)))
         .catch(async (error: unknown) => {
           if (!(error instanceof ConnectionLost)) throw error;
           await sleep(plan.retriesAfterMs);
