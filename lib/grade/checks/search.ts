@@ -158,7 +158,9 @@ function describeEnd({ failure, steps }: RaceCounterexample): string | undefined
     return `Your function waited for ever when ${failure.clients[0]} ran it.`;
   if (failure.kind !== 'threw') return undefined;
   const error = failure.error instanceof Uncaught ? failure.error.error : failure.error;
-  const message = `Your function threw ${quote(error)} when ${failure.client} ran it.`;
+  const { cause } = Object(error);
+  const thrown = cause ? `${quote(error)}, caused by ${quote(cause)},` : quote(error);
+  const message = `Your function threw ${thrown} when ${failure.client} ran it.`;
   const mayBeTimeout = failure.error instanceof Uncaught && steps.at(-1)?.kind === 'timer';
   if (!mayBeTimeout) return message;
   return `${message} If that error comes from a timeout that you added, remove the timeout, because in this check a reply can be very slow.`;

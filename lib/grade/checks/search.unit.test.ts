@@ -106,6 +106,15 @@ test('an error in a timer is quoted like any other', async () => {
   assert.match(message, /^Your function threw `Error: Too late` when [AB] ran it\.$/);
 });
 
+test("an error's cause is quoted too, because a wrapper would otherwise hide the mistake", async () => {
+  const cause = new TypeError('`ids` is undefined');
+  const { message } = await judge(() => Promise.reject(new Error('Not counted', { cause })));
+  assert.equal(
+    message,
+    'Your function threw `Error: Not counted`, caused by `` TypeError: `ids` is undefined ``, when A ran it.',
+  );
+});
+
 test('an error that the answer throws directly after a timer gets advice about timeouts', async () => {
   const { message } = await judge(
     (counter) =>
