@@ -24,7 +24,8 @@ def fresh(entry: dict) -> tuple[str | None, str]:
     if "solution" in entry and (solution := committed(Path(entry["solution"]), "HEAD")):
         with suppress(ValueError):  # If the solution is damaged too, the history may still have the exercise.
             return text_of(stamped(exercise_of(read_notebook(solution)))), state
-    for commit in (git("log", "--format=%H", "--", entry["file"]) or "").split():
+    # During an unfinished pull, the course may be only in MERGE_HEAD.
+    for commit in (git("log", "--format=%H", "--ignore-missing", "HEAD", "MERGE_HEAD", "--", entry["file"]) or "").split():
         if (older := committed(Path(entry["file"]), commit)) and is_unedited(older):
             return older, state
     return text, "as it was last committed"

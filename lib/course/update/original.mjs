@@ -32,11 +32,11 @@ export function isClone(cwd = '.') {
  */
 export function keepOriginal() {
   if (existsSync(ORIGINAL)) return;
-  // No copy is needed if HEAD has the course. If git refuses to read the repository, `tryGit` returns
+  // No copy is made if HEAD has the course. If git refuses to read the repository, `tryGit` returns
   // `undefined`. No copy is made then either, because a clone with a copy is treated as a zip.
   if (isClone() && tryGit(['ls-tree', 'HEAD', COURSE_MARKER]) !== '') return;
   // An unfinished pull may be adding the course, although HEAD doesn't have it yet.
-  if (isClone() && tryGit(['rev-parse', '--verify', 'MERGE_HEAD'])) return;
+  if (isClone() && tryGit(['ls-tree', 'MERGE_HEAD', COURSE_MARKER])) return;
   mkdirSync(STATE, { recursive: true });
   const partial = mkdtempSync(`${ORIGINAL}-`);
   writeFiles(partial, withoutPossibleEdits(readCourse('.')));

@@ -13,6 +13,8 @@ const BEGIN = `git init -q; mkdir lib; echo > README.md; echo > lib/README.md
   git add .; git commit -qm 'Initial commit'`;
 const UNPACK = 'cp -R ../course/* ../course/.gitignore .';
 const COMMIT = 'git add .; git commit -qm Mine';
+const pullWithConflict = (source: string) =>
+  `git pull -q --no-rebase ${source} || test -f .git/MERGE_HEAD`;
 
 function shipped(text: string): string {
   const notebook = notebookOf({ text, answer: 'stub' });
@@ -95,12 +97,16 @@ test('update can be the first command in a course that was never committed', (t)
   assert.equal(mine.sh('git log --format=%s'), 'Initial commit\n');
 });
 
-test('starting the course during an unfinished pull leaves it a clone', (t) => {
+/** Returns a learner's repository in which a pull of the course has stopped at the README. */
+function pullingCourse(t: TestContext): Directory {
   const mine = learnerAfter(t, BEGIN);
   mine.at('../course').write({ 'README.md': 'The course' }).sh(COMMIT);
-  mine.sh(
-    'git pull -q --no-rebase --allow-unrelated-histories ../course || test -f .git/MERGE_HEAD',
-  );
+  mine.sh(pullWithConflict('--allow-unrelated-histories ../course'));
+  return mine;
+}
+
+test('starting the course during an unfinished pull leaves it a clone', (t) => {
+  const mine = pullingCourse(t);
   start(mine);
   assert.equal(mine.has(ORIGINAL), false);
 
@@ -110,14 +116,28 @@ test('starting the course during an unfinished pull leaves it a clone', (t) => {
   assert.deepEqual([mine.has('.git/MERGE_HEAD'), mine.has(ORIGINAL)], [false, false]);
 });
 
+test("reset works if that pull's conflict is resolved, but not yet committed", (t) => {
+  const mine = pullingCourse(t);
+  mine.sh('echo resolved > README.md; git add README.md');
+  start(mine);
+  mine.edit(EXERCISE, { answer: 'mine' });
+  reset(mine);
+  assert.equal(mine.read(EXERCISE), shipped('new text'));
+});
+
+// This pull brings only the learner's own files, so the course stays uncommitted.
+const PULLING_OWN_FILES = `${BEGIN}; git clone -q . ../laptop
+  (cd ../laptop; echo laptop > README.md; ${COMMIT})
+  echo desktop > README.md; ${COMMIT}; ${UNPACK}; ${pullWithConflict('../laptop')}`;
+
+test("a zip gets its copy even during a pull of the learner's own files", (t) => {
+  const mine = learnerAfter(t, PULLING_OWN_FILES);
+  start(mine);
+  assert.equal(mine.has(ORIGINAL), true);
+});
+
 test('update finishes a pull before it decides whether the course needs a copy', (t) => {
-  // The pull brings only the learner's own files, so the course is still uncommitted afterwards.
-  const mine = learnerAfter(
-    t,
-    `${BEGIN}; git clone -q . ../laptop; (cd ../laptop; echo laptop > README.md; ${COMMIT})
-    echo desktop > README.md; ${COMMIT}; ${UNPACK}
-    git pull -q --no-rebase ../laptop || test -f .git/MERGE_HEAD`,
-  );
+  const mine = learnerAfter(t, PULLING_OWN_FILES);
   update(mine);
   assertUpdated(mine, 'stub');
   assert.deepEqual([mine.has('.git/MERGE_HEAD'), mine.has(ORIGINAL)], [false, true]);
