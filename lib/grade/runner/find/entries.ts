@@ -54,13 +54,17 @@ export function entryAt(location: string): Entry {
       withPath: (use) => use(location),
     };
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    return {
-      kind: 'unreadable',
-      name,
-      reason: code === 'ENOENT' ? "it doesn't exist, or it is a broken link" : message,
-    };
+    return unreadable(name, error);
   }
+}
+
+function unreadable(name: string, error: unknown): Unreadable {
+  const { code, message } = error as NodeJS.ErrnoException;
+  return {
+    kind: 'unreadable',
+    name,
+    reason: code === 'ENOENT' ? "it doesn't exist, or it is a broken link" : message,
+  };
 }
 
 /** @param ancestors the real paths of the directories through which this one was reached */
@@ -80,12 +84,17 @@ function directoryAt(location: string, ancestors: string[] = []): Directory {
     const entry = entryAt(path.join(location, name));
     if (entry.kind === 'file') return { ...entry, parent: () => directory };
     if (entry.kind === 'unreadable') return entry;
-    const visited = [...ancestors, path.join(realpathSync(location), '/')];
-    const target = path.join(realpathSync(path.join(location, name)), '/');
-    if (visited.some((each) => each.startsWith(target))) {
-      return { kind: 'unreadable', name, reason: 'it is a link to a directory that contains it' };
+    try {
+      const visited = [...ancestors, path.join(realpathSync(location), '/')];
+      const target = path.join(realpathSync(path.join(location, name)), '/');
+      if (visited.some((each) => each.startsWith(target))) {
+        return { kind: 'unreadable', name, reason: 'it is a link to a directory that contains it' };
+      }
+      return directoryAt(path.join(location, name), visited);
+    } catch (error) {
+      // Another program may have removed this subdirectory since `entryAt` found it.
+      return unreadable(name, error);
     }
-    return directoryAt(path.join(location, name), visited);
   }
 
   return directory;
