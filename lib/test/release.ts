@@ -30,7 +30,7 @@ export const RELEASES = {
   '1.11.3': '7e2a145',
   '1.11.4': '16eb90d',
   '1.11.5': '74621db',
-  '1.11.6': 'e6032e0',
+  '1.11.6': '511d60f',
 };
 
 const COMMITS = Object.values(RELEASES);
